@@ -15,6 +15,7 @@ import { delay } from "../shared/async/abort";
 import { KERNEL_FEATURES } from "../shared/domain/sandbox-offer";
 import { cacheFolder } from "../shared/node/cache";
 import { usage } from "../shared/node/usage";
+import { inEnglish } from "../shared/i18n/translate";
 import type { SandboxSettings } from "./sandboxes";
 
 interface Served {
@@ -59,7 +60,7 @@ export async function openSandboxes(
     );
     for (const [name, words] of Object.entries(KERNEL_FEATURES))
         if (!service.offer.features.some(one => one === name))
-            console.error(`  They cannot use ${words}. Lessons that need it open in the tab.`);
+            console.error(`  They cannot use ${inEnglish(words)}. Lessons that need it open in the tab.`);
     return service;
 }
 

@@ -9,6 +9,7 @@ import type { HeadlessOptions } from "../../image/headless/headless";
 import { clockSetterFor } from "../../machine/guest/clock";
 import type { SandboxOffer } from "../../shared/domain/sandbox-offer";
 import { DrydockError } from "../../shared/errors";
+import { inEnglish } from "../../shared/i18n/translate";
 
 /** `offer`: of the sandboxes, if it runs on one. Rejects with "sandbox.unfit" if they cannot hold the cluster. */
 export async function clusterOptions(
@@ -20,7 +21,7 @@ export async function clusterOptions(
     if (why !== undefined)
         throw new DrydockError(
             "sandbox.unfit",
-            `A sandbox cannot run this cluster. ${why}`,
+            `A sandbox cannot run this cluster. ${inEnglish(why)}`,
             "Leave out --sandboxes to run it in the VM, or see docs/reference/sandboxes.md for what the host needs.",
         );
     const leastMemory = playground.requires.memory;

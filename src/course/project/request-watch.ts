@@ -1,7 +1,8 @@
 /** Notes the downloads that could have worked on the student's own computer, but did not here. */
 import type { Internet } from "../../sandbox/internet/internet";
 import type { Told } from "../../sandbox/internet/request-events";
-import { standInWords } from "../../shared/domain/missing-image";
+import { standInText } from "../../shared/domain/missing-image";
+import { inEnglish } from "../../shared/i18n/translate";
 
 /** Docker, apt, npm and pip ask for these, and do without them. */
 const OPTIONAL = /^\/v2\/|\/dists\/|^\/-\/npm\/|^\/npm$|\.metadata$/;
@@ -53,6 +54,6 @@ export class RequestWatch {
     #note(told: Told): void {
         if (told.kind === "missing-image") this.#missingImage = `The image ${told.image.asked} is not available here.`;
         if ((told.kind === "stand-in" || told.kind === "package-stand-in") && this.#notes.size < MOST_NOTES)
-            this.#notes.add(standInWords(told.standIn));
+            this.#notes.add(inEnglish(standInText(told.standIn)));
     }
 }

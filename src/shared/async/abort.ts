@@ -1,5 +1,6 @@
 import { adviceFor, RUN_AGAIN } from "../advice";
 import { DrydockError } from "../errors";
+import { msg, type Translatable } from "../i18n/message";
 
 /** Settles as `promise` does, or rejects with the signal's reason as soon as it aborts. */
 export function abortable<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
@@ -48,14 +49,14 @@ export async function limited<T>(
 }
 
 /** Settles as `promise` does, or rejects with a named error after `milliseconds`. */
-export async function within<T>(promise: Promise<T>, milliseconds: number, what: string): Promise<T> {
+export async function within<T>(promise: Promise<T>, milliseconds: number, what: Translatable): Promise<T> {
     const timer = new AbortController();
     const timeout = delay(milliseconds, timer.signal).then(() => {
         throw new DrydockError(
             "base.timeout",
-            `${what} gave no answer within ${milliseconds / 1000} s.`,
+            msg("{source} gave no answer within {seconds} s.", { source: what, seconds: milliseconds / 1000 }),
             adviceFor({
-                page: "Try again. If it still does not answer, restart the machine.",
+                page: msg("Try again. If it still does not answer, restart the machine."),
                 commandLine: `Look whether it waits for something, such as input. ${RUN_AGAIN}`,
             }),
         );
@@ -71,7 +72,7 @@ export async function within<T>(promise: Promise<T>, milliseconds: number, what:
 /** Polls until `look` returns something other than undefined. Use it to wait for readiness, never to measure time. */
 export async function until<T>(
     look: () => Promise<T | undefined> | T | undefined,
-    options: { every: number; timeout: number; what: string; signal?: AbortSignal },
+    options: { every: number; timeout: number; what: Translatable; signal?: AbortSignal },
 ): Promise<T> {
     const end = performance.now() + options.timeout;
     for (;;) {
@@ -81,8 +82,11 @@ export async function until<T>(
         if (performance.now() > end)
             throw new DrydockError(
                 "base.timeout",
-                `${options.what} did not happen within ${options.timeout / 1000} s.`,
-                "Try again.",
+                msg("{event} did not happen within {seconds} s.", {
+                    event: options.what,
+                    seconds: options.timeout / 1000,
+                }),
+                msg("Try again."),
             );
         await delay(options.every, options.signal);
     }

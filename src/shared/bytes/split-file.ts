@@ -8,6 +8,7 @@
 import * as v from "valibot";
 import { concatBytes, decodeText, encodeText, readAll, type Bytes } from "./bytes";
 import { DrydockError } from "../errors";
+import { msg, type Translatable } from "../i18n/message";
 
 /** Bytes. Cloudflare Pages refuses files above 25 MiB. */
 export const LARGEST_FILE = 24 << 20;
@@ -47,12 +48,12 @@ export function parsePointer(stored: Uint8Array): SplitFile | undefined {
     try {
         return v.parse(pointerSchema, JSON.parse(decodeText(stored.subarray(MARKER.length))));
     } catch (thrown) {
-        throw damaged("The list of a large file's parts is damaged, or needs a newer Drydock.", thrown);
+        throw damaged(msg("The list of a large file's parts is damaged, or needs a newer Drydock."), thrown);
     }
 }
 
-const damaged = (message: string, cause?: unknown): DrydockError =>
-    new DrydockError("file.parts-damaged", message, "Whoever hosts Drydock can upload the site again.", { cause });
+const damaged = (message: Translatable, cause?: unknown): DrydockError =>
+    new DrydockError("file.parts-damaged", message, msg("Whoever hosts Drydock can upload the site again."), { cause });
 
 type Body = ReadableStream<Bytes>;
 
@@ -106,7 +107,9 @@ function concatenate(path: string, { parts }: SplitFile, open: (path: string) =>
                     current.missing -= value?.byteLength ?? 0;
                     if (done ? current.missing > 0 : current.missing < 0) {
                         await cancel();
-                        throw damaged(`A part of ${path} does not have its ${left[0].bytes} bytes.`);
+                        throw damaged(
+                            msg("A part of {path} does not have its {bytes} bytes.", { path, bytes: left[0].bytes }),
+                        );
                     }
                     if (!done) return controller.enqueue(value);
                     current = undefined;

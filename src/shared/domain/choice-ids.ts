@@ -2,6 +2,7 @@
  * An answer names a choice by its id, so that the author can reword it. Without ids, and in answers from before the
  * author added them, it names the choice by its text. Stored answers are never rewritten: they are resolved when read.
  */
+import { narrowed, withoutAccents } from "../text/typed-text";
 import { joinChoices, splitChoices } from "./several-choices";
 
 export interface NamedChoice {
@@ -20,6 +21,9 @@ export interface ChoiceIds {
 
 /** An answer without what does not matter in it: case and spacing. */
 export const normalised = (answered: string): string => answered.trim().replace(/\s+/g, " ").toLowerCase();
+
+/** Also without accents and full-width forms, which depend on the keyboard. */
+export const folded = (answered: string): string => normalised(withoutAccents(narrowed(answered.trim())));
 
 /** All that stands for the choice in an answer, normalised. */
 export const spellingsOf = ({ id, text, formerly }: NamedChoice): string[] => [id, text, ...formerly].map(normalised);

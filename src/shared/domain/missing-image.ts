@@ -1,3 +1,6 @@
+import { msg, type Message } from "../i18n/message";
+import { translate } from "../i18n/translate";
+
 /** An image that somebody in the guest asked for and that is not in the sandbox, as the hub told it. */
 export interface MissingImage {
     /** As a student types it: "ubuntu:20.04", "nginx" without a tag of its own. */
@@ -26,5 +29,7 @@ export interface StandIn {
     answered: string;
 }
 
-export const standInWords = ({ asked, answered }: StandIn): string =>
-    `${asked} is not in this sandbox; ${answered} answered in its place.`;
+export const standInText = ({ asked, answered }: StandIn): Message =>
+    msg("{asked} is not in this sandbox; {answered} answered in its place.", { asked, answered });
+
+export const standInWords = (standIn: StandIn): string => translate(standInText(standIn));

@@ -1,13 +1,14 @@
 /** What a sandbox on a server can do. It shares its host's kernel, so that differs from server to server. */
+import { msg } from "../i18n/message";
 
 /** The VM has them all. vm-images/sandbox/guest/probe-kernel tries each in every new sandbox. */
 export const KERNEL_FEATURES = {
-    cgroups: "delegated cgroups for memory, CPU and processes",
+    cgroups: msg("delegated cgroups for memory, CPU and processes"),
     cgroup2: "cgroup v2",
-    netem: "netem, for delay and packet loss",
-    ipvs: "IPVS, for Swarm's routing mesh",
-    vxlan: "VXLAN, for overlay networks",
-    "bridge-netfilter": "packet filtering on bridges",
+    netem: msg("netem, for delay and packet loss"),
+    ipvs: msg("IPVS, for Swarm's routing mesh"),
+    vxlan: msg("VXLAN, for overlay networks"),
+    "bridge-netfilter": msg("packet filtering on bridges"),
 } as const;
 
 export type KernelFeature = keyof typeof KERNEL_FEATURES;

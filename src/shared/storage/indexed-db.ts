@@ -1,7 +1,8 @@
 /** Storage in the browser's database. When the browser refuses something, it becomes a named error. */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from "idb";
-import { DrydockError, messageOf } from "../errors";
+import { DrydockError, textOf } from "../errors";
 import { profileName, profileStorage } from "../browser/profile";
+import { msg } from "../i18n/message";
 import { asideKey, type StoredProgress } from "./stores";
 import type { Storage } from "./memory";
 import { unsavedTexts } from "./unsaved-texts";
@@ -169,8 +170,8 @@ export async function openIndexedDb(
 const damaged = (name: string) =>
     new DrydockError(
         "storage.damaged",
-        `The browser's database "${name}" is damaged.`,
-        "It stays in the browser as it is; a new one takes its place.",
+        msg('The browser\'s database "{name}" is damaged.', { name }),
+        msg("It stays in the browser as it is; a new one takes its place."),
     );
 
 /** The lesson that a key in the stores belongs to: "images/flask~before-reset" holds files of images/flask. */
@@ -179,8 +180,8 @@ const claimed = (lesson: string): string => lesson.split("~", 1)[0]!;
 const takenOver = () =>
     new DrydockError(
         "storage.taken",
-        "Another tab has this lesson now: what you do here is not saved.",
-        "Continue in the other tab, or reload this page to take the lesson back.",
+        msg("Another tab has this lesson now: what you do here is not saved."),
+        msg("Continue in the other tab, or reload this page to take the lesson back."),
     );
 
 function named(thrown: unknown): DrydockError {
@@ -189,15 +190,17 @@ function named(thrown: unknown): DrydockError {
     if (name === "QuotaExceededError")
         return new DrydockError(
             "storage.full",
-            "The browser's storage is full, so the last change is not saved.",
-            "Free space: remove large files from the workspace, or the data of other sites.",
+            msg("The browser's storage is full, so the last change is not saved."),
+            msg("Free space: remove large files from the workspace, or the data of other sites."),
             { cause: thrown },
         );
     if (name === "VersionError")
         return new DrydockError(
             "storage.newer",
-            "A newer version of Drydock has saved your work in this browser, and this version cannot read it.",
-            "Reload the page to get the newer version. Your saved work stays as it is; what you do now lasts until you close this tab.",
+            msg("A newer version of Drydock has saved your work in this browser, and this version cannot read it."),
+            msg(
+                "Reload the page to get the newer version. Your saved work stays as it is; what you do now lasts until you close this tab.",
+            ),
             { cause: thrown },
         );
     if (
@@ -212,14 +215,14 @@ function named(thrown: unknown): DrydockError {
     )
         return new DrydockError(
             "storage.unavailable",
-            "The browser does not let this page store anything.",
-            "Allow storage for this page: leave private browsing, or change the browser's site settings.",
+            msg("The browser does not let this page store anything."),
+            msg("Allow storage for this page: leave private browsing, or change the browser's site settings."),
             { cause: thrown },
         );
     return new DrydockError(
         "storage.failed",
-        `The browser's storage failed: ${messageOf(thrown)}`,
-        "Reload the page. If that does not help, restart the browser.",
+        msg("The browser's storage failed: {reason}", { reason: textOf(thrown) }),
+        msg("Reload the page. If that does not help, restart the browser."),
         { cause: thrown },
     );
 }

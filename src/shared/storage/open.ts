@@ -2,6 +2,7 @@
 import { asDrydockError, DrydockError } from "../errors";
 import { within } from "../async/abort";
 import { Signal } from "../state/store";
+import { msg } from "../i18n/message";
 import { openIndexedDb } from "./indexed-db";
 import { createMemoryStorage, type Storage } from "./memory";
 
@@ -35,8 +36,8 @@ export async function openStorage(name = "drydock", tab?: string, profile?: stri
         const notice = asDrydockError(
             isLate(thrown) ? slow(thrown) : thrown,
             "storage.unavailable",
-            "The browser does not let this page store anything.",
-            "Your work lasts until you close this tab.",
+            msg("The browser does not let this page store anything."),
+            msg("Your work lasts until you close this tab."),
         );
         return { ...createMemoryStorage(), notice, closed };
     }
@@ -47,7 +48,7 @@ const isLate = (thrown: unknown): boolean => thrown instanceof DrydockError && t
 const slow = (cause: unknown) =>
     new DrydockError(
         "storage.slow",
-        "The browser's storage does not respond.",
-        "Close this site's other tabs, then reload the page. What you do before that is not saved.",
+        msg("The browser's storage does not respond."),
+        msg("Close this site's other tabs, then reload the page. What you do before that is not saved."),
         { cause },
     );

@@ -5,6 +5,7 @@ import { chosenProfile, linkProfile, OPENED_LINK_KEY, profileName, profileStorag
 import { secureContext } from "../browser/secure-context";
 import { toHex } from "../bytes/bytes";
 import { DrydockError } from "../errors";
+import { msg } from "../i18n/message";
 
 const FORMAT = 1;
 
@@ -53,7 +54,11 @@ export async function removeOpenedLink(id: string): Promise<void> {
     const profile = linkProfile(id);
     const isIts = (name: string | undefined): boolean => name?.startsWith(profileName("", profile)) ?? false;
     if ((await secureContext.locks?.query())?.held?.some(({ name }) => isIts(name)))
-        throw new DrydockError("link.in-use", "This link is open in another tab.", "Close that tab, then try again.");
+        throw new DrydockError(
+            "link.in-use",
+            msg("This link is open in another tab."),
+            msg("Close that tab, then try again."),
+        );
     const databases = (await indexedDB.databases()).filter(({ name }) => isIts(name));
     await Promise.all(databases.map(({ name }) => deleteDB(name!)));
     await removeFolders(isIts);

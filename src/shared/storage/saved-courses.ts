@@ -5,6 +5,7 @@
 import type { DBSchema, IDBPDatabase } from "idb";
 import { asDrydockError, DrydockError } from "../errors";
 import { briefDatabase, isNewerDatabase } from "../browser/brief-database";
+import { msg } from "../i18n/message";
 import { asideKey, isAsideKey } from "./stores";
 
 type CourseFiles = ReadonlyMap<string, string | Uint8Array>;
@@ -52,8 +53,10 @@ export function upgradeCourses(database: IDBPDatabase<Schema>, before: number): 
 const newer = (cause: unknown) =>
     new DrydockError(
         "storage.newer",
-        "A newer version of Drydock saved your imported courses, and this version cannot read them.",
-        "Reload the page to get the newer version. They stay as they are; a course that you import now lasts until you close this tab.",
+        msg("A newer version of Drydock saved your imported courses, and this version cannot read them."),
+        msg(
+            "Reload the page to get the newer version. They stay as they are; a course that you import now lasts until you close this tab.",
+        ),
         { cause },
     );
 
@@ -67,8 +70,8 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
             throw asDrydockError(
                 thrown,
                 "storage.unavailable",
-                "Could not load your imported courses.",
-                "Leave private browsing, or open the course's file again.",
+                msg("Could not load your imported courses."),
+                msg("Leave private browsing, or open the course's file again."),
             );
         }
     };
@@ -119,8 +122,8 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
                 throw asDrydockError(
                     thrown,
                     "course.not-kept",
-                    "Could not save this course: it is available until you close this tab.",
-                    "Leave private browsing, or free space in the browser; then open the file again.",
+                    msg("Could not save this course: it is available until you close this tab."),
+                    msg("Leave private browsing, or free space in the browser; then open the file again."),
                 );
             }
         },

@@ -2,6 +2,7 @@
  * Small values in localStorage, parsed when they are read. Where the browser blocks it, they last as long as the page.
  */
 import { DrydockError } from "../errors";
+import { msg } from "../i18n/message";
 import { FORMAT_KEY, LOCAL_FORMAT, localKey } from "./local-format";
 
 /** The part of `Storage` that is used here. */
@@ -43,7 +44,7 @@ export class KeptValues {
 
     /**
      * Parses the text kept under `key`; undefined if there is none. A text that makes `parse` throw is set aside.
-     * `what` names the value to the student.
+     * `what` names the value in the error's cause.
      */
     read<T>(key: string, what: string, parse: (text: string) => T): T | undefined {
         const text = this.#get(key);
@@ -57,9 +58,9 @@ export class KeptValues {
             this.onDamage(
                 new DrydockError(
                     "storage.value-damaged",
-                    `The saved ${what} could not be read.`,
-                    "Drydock starts afresh. The damaged data is set aside in this browser, not deleted.",
-                    { cause: thrown },
+                    msg("A saved value could not be read ({key}).", { key }),
+                    msg("Drydock starts afresh. The damaged data is set aside in this browser, not deleted."),
+                    { cause: new Error(`the saved ${what}`, { cause: thrown }) },
                 ),
             );
             return undefined;
@@ -114,6 +115,6 @@ export class KeptValues {
 const newerValues = () =>
     new DrydockError(
         "storage.values-newer",
-        "A newer version of Drydock saved your settings, and this version cannot read them.",
-        "This version starts with the default settings. The newer ones stay in this browser.",
+        msg("A newer version of Drydock saved your settings, and this version cannot read them."),
+        msg("This version starts with the default settings. The newer ones stay in this browser."),
     );

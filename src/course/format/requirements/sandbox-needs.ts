@@ -1,5 +1,6 @@
 /** A sandbox on a server shares its host's kernel, which may lack features that the VM has. */
 import { KERNEL_FEATURES, type KernelFeature, type SandboxOffer } from "../../../shared/domain/sandbox-offer";
+import { msg, type Message, type Translatable } from "../../../shared/i18n/message";
 import { definitionOf, setupOf } from "../cluster-setup/cluster";
 import { liveScene } from "../cluster-setup/live-scene";
 import type { Lesson } from "../lesson";
@@ -45,12 +46,20 @@ export function kernelNeedsOf({ requires, ...lesson }: Lesson): KernelFeature[] 
 }
 
 /** One sentence for students and instructors; undefined if the lesson can run there. */
-export function whyNotOnSandbox(lesson: Lesson, offer: SandboxOffer): string | undefined {
+export function whyNotOnSandbox(lesson: Lesson, offer: SandboxOffer): Message | undefined {
     const lacking = kernelNeedsOf(lesson).filter(feature => !offer.features.includes(feature));
     if (lacking.length > 0)
-        return `The server's kernel lacks what this lesson needs: ${lacking.map(feature => KERNEL_FEATURES[feature]).join("; ")}.`;
+        return msg("The server's kernel lacks what this lesson needs: {features}.", {
+            // the names have commas of their own
+            features: lacking
+                .map((feature): Translatable => KERNEL_FEATURES[feature])
+                .reduce((features, next) => msg("{features}; {next}", { features, next })),
+        });
     const { memory } = lesson.requires;
     return memory > offer.memory
-        ? `This lesson needs ${memory} MB of memory, and a sandbox on the server has ${offer.memory} MB.`
+        ? msg("This lesson needs {memory} MB of memory, and a sandbox on the server has {offered} MB.", {
+              memory,
+              offered: offer.memory,
+          })
         : undefined;
 }

@@ -1,7 +1,8 @@
 /** Images from a mirror. Pushed and frozen ones come first, and in a lesson the catalogue's. */
 import { readAll } from "../../../shared/bytes/bytes";
-import { standInWords, withoutHowToGet } from "../../../shared/domain/missing-image";
+import { standInText, withoutHowToGet } from "../../../shared/domain/missing-image";
 import { DrydockError } from "../../../shared/errors";
+import { inEnglish } from "../../../shared/i18n/translate";
 import { tellAct } from "../hub/act";
 import { algorithmOf, digestOf, parseDigest } from "../hub/digest";
 import { hubHosts, mirrorHost, PUSHED_ONLY } from "../hub/hosts";
@@ -115,7 +116,7 @@ export function mirroredImages(
         let substitute = `${image} is Drydock's own build, from the catalogue.`;
         const own = await internet(request, told => {
             if (told.kind === "missing-image") missing = `\n${withoutHowToGet(told.image.words)}`;
-            if (told.kind === "stand-in") substitute = standInWords(told.standIn);
+            if (told.kind === "stand-in") substitute = inEnglish(standInText(told.standIn));
             tell(told);
         });
         if (own.ok && failure)

@@ -3,8 +3,9 @@
  * without a machine, until the student wants the lesson there. The tab that holds it then saves its work, hands the
  * lesson over, and stops.
  */
-import { messageOf } from "../../errors";
+import { messageOf, textOf } from "../../errors";
 import { Store, type Readable } from "../../state/store";
+import { translate } from "../../i18n/translate";
 import type { LessonLock } from "./lock";
 import type { Channel, Message } from "./messages";
 
@@ -151,7 +152,7 @@ export class LessonClaim {
             await lock.give(to);
             this.#store.set({ kind: "lost" });
         } catch (thrown) {
-            channel.post({ kind: "refused", to, reason: messageOf(thrown) });
+            channel.post({ kind: "refused", to, reason: translate(textOf(thrown)) });
         } finally {
             this.#giving = false;
         }

@@ -170,8 +170,8 @@ describe("the page", { timeout: 60_000 }, () => {
         localStorage.setItem("drydock.student", "");
         await openPage();
         await lessonIsShown();
-        await says("The saved settings could not be read.");
-        await says("The saved number that chooses your values could not be read.");
+        await says("A saved value could not be read (drydock.settings).");
+        await says("A saved value could not be read (drydock.student).");
     });
 
     test("opens on a database of a newer version", async () => {

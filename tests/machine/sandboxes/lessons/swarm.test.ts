@@ -1,6 +1,7 @@
 // @module-tag slow
 import { parseArgs } from "node:util";
 import { expect, test } from "vitest";
+import { inEnglish } from "../../../../src/shared/i18n/translate";
 import { sandboxFlags, sandboxSettings, withSandboxMachines } from "../../../../src/cli/sandboxes";
 import { playgroundOf } from "../../../../src/course/format/playground/playground";
 import { whyNotOnSandbox } from "../../../../src/course/format/requirements/sandbox-needs";
@@ -15,7 +16,7 @@ test("the lessons on Swarm pass on sandboxes, or are routed because the kernel l
     const lessons = await lessonsIn("lessons/05-orchestration", /\/swarm/);
     const offer = await withSandboxMachines(settings(), async machines => machines!.offer);
     if (offer.features.includes("ipvs")) return expectPasses(lessons, flags);
-    expect(lessons.map(lesson => whyNotOnSandbox(lesson, offer))).toEqual(Array(3).fill(expect.stringContaining("IPVS")));
+    expect(lessons.map(lesson => inEnglish(whyNotOnSandbox(lesson, offer)!))).toEqual(Array(3).fill(expect.stringContaining("IPVS")));
 });
 
 test("three hosts form a swarm on a sandbox and run a service, which needs no IPVS without a published port", async () => {

@@ -38,7 +38,9 @@ describe("kept values", () => {
             error => told.push(error),
         );
         expect(kept.read("size", "sizes", number)).toBeUndefined();
-        expect(told).toMatchObject([{ code: "storage.value-damaged", message: "The saved sizes could not be read." }]);
+        expect(told).toMatchObject([
+            { code: "storage.value-damaged", message: "A saved value could not be read (size)." },
+        ]);
         expect(kept.read("size", "sizes", number)).toBeUndefined();
         expect(told).toHaveLength(1);
         expect(kept.read("other", "other", number)).toBe(1);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { inEnglish } from "../../../../../src/shared/i18n/translate";
 import { onCluster } from "../../../../../src/course/format/cluster-setup/on-cluster";
 import type { Lesson, Step } from "../../../../../src/course/format/lesson";
 import { playground, playgroundOf } from "../../../../../src/course/format/playground/playground";
@@ -41,10 +42,10 @@ test("the reason names only what the sandbox lacks", () => {
         ...playground,
         requires: { ...playground.requires, memory: 1024, kernel: ["netem", "vxlan"] },
     };
-    expect(whyNotOnSandbox(lesson, { features: ["vxlan"], memory: 1024 })).toBe(
+    expect(inEnglish(whyNotOnSandbox(lesson, { features: ["vxlan"], memory: 1024 })!)).toBe(
         "The server's kernel lacks what this lesson needs: netem, for delay and packet loss.",
     );
-    expect(whyNotOnSandbox(lesson, { features: ["netem", "vxlan"], memory: 512 })).toBe(
+    expect(inEnglish(whyNotOnSandbox(lesson, { features: ["netem", "vxlan"], memory: 512 })!)).toBe(
         "This lesson needs 1024 MB of memory, and a sandbox on the server has 512 MB.",
     );
     expect(whyNotOnSandbox(lesson, { features: ["netem", "vxlan"], memory: 1024 })).toBeUndefined();
