@@ -2,6 +2,7 @@
 import { abortable } from "../../shared/async/abort";
 import { readAll, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { Passage } from "../../sandbox/internet/online";
 import { isAllowed, notAllowed } from "./source";
 
@@ -75,45 +76,70 @@ export function failedWith({ status, headers }: Downloaded, url: string): Drydoc
     return [401, 403, 404, 410].includes(status)
         ? new DrydockError(
               "link.missing",
-              `${host} has no public file at this address (status ${status}).`,
-              "Ask the link's author for a current link.",
+              msg("{host} has no public file at this address (status {status}).", { host, status }),
+              msg("Ask the link's author for a current link."),
           )
-        : new DrydockError("link.unreachable", `${host} responded with status ${status}.`, "Try again later.");
+        : new DrydockError(
+              "link.unreachable",
+              msg("{host} responded with status {status}.", { host, status }),
+              msg("Try again later."),
+          );
 }
 
 const isGitHub = (url: string): boolean => /^(api\.github|raw\.githubusercontent)\.com$/.test(new URL(url).host);
 
-const BY_HAND = "download the files yourself, and drop a zip on the playground or a course on the start page";
-
 function rateLimited(url: string, headers: Headers): DrydockError {
     const seconds = Number(headers.get("retry-after") ?? Number(headers.get("x-ratelimit-reset")) - Date.now() / 1_000);
-    const when = seconds > 0 ? `in ${Math.ceil(seconds / 60)} min` : "later";
+    const minutes = Math.ceil(seconds / 60);
     return new DrydockError(
         "link.rate-limited",
-        `${isGitHub(url) ? "GitHub" : new URL(url).host} has had too many requests from your network.`,
-        `Try again ${when}, or ${BY_HAND}.`,
+        msg("{host} has had too many requests from your network.", {
+            host: isGitHub(url) ? "GitHub" : new URL(url).host,
+        }),
+        seconds > 0
+            ? msg(
+                  "Try again in {minutes} min, or download the files yourself, and drop a zip on the playground or a course on the start page.",
+                  { minutes },
+              )
+            : msg(
+                  "Try again later, or download the files yourself, and drop a zip on the playground or a course on the start page.",
+              ),
     );
 }
 
 const silent = (url: string): DrydockError =>
     new DrydockError(
         "link.unreachable",
-        `${new URL(url).host} has sent nothing for ${SILENCE_LIMIT / 1_000} seconds.`,
-        "Check your connection, then try again.",
+        msg("{host} has sent nothing for {seconds} seconds.", {
+            host: new URL(url).host,
+            seconds: SILENCE_LIMIT / 1_000,
+        }),
+        msg("Check your connection, then try again."),
     );
 
 /** Browsers do not say which of these it was. GitHub lets pages read its files, but a refusal may lack that header. */
 const unreadable = (url: string, cause: unknown): DrydockError =>
     new DrydockError(
         "link.unreachable",
-        `${new URL(url).host} could not be reached, or ${isGitHub(url) ? "has had too many requests from your network" : "does not let other sites read its files (CORS)"}.`,
-        `Check your connection. If you are online, ${BY_HAND}.`,
+        isGitHub(url)
+            ? msg("{host} could not be reached, or has had too many requests from your network.", {
+                  host: new URL(url).host,
+              })
+            : msg("{host} could not be reached, or does not let other sites read its files (CORS).", {
+                  host: new URL(url).host,
+              }),
+        msg(
+            "Check your connection. If you are online, download the files yourself, and drop a zip on the playground or a course on the start page.",
+        ),
         { cause },
     );
 
 const tooLarge = (url: string, limit: number): DrydockError =>
     new DrydockError(
         "link.too-large",
-        `${new URL(url).host} sent more than ${Math.floor(limit / 2 ** 20)} MB, which is the limit.`,
-        "Ask the link's author for a smaller project.",
+        msg("{host} sent more than {megabytes} MB, which is the limit.", {
+            host: new URL(url).host,
+            megabytes: Math.floor(limit / 2 ** 20),
+        }),
+        msg("Ask the link's author for a smaller project."),
     );

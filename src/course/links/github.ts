@@ -5,6 +5,7 @@
 import * as v from "valibot";
 import { decodeText } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg, type Translatable } from "../../shared/i18n/message";
 import { select, type Incoming } from "../workspace/transfer/incoming";
 import { TOTAL_LIMIT } from "../workspace/workspace";
 import { download, downloadFile, failedWith, type Network } from "./download";
@@ -50,7 +51,7 @@ export async function readGitHubFolder(network: Network, { repository, refAndPat
             downloadFile(network, rawUrl(repository, [commit, ...folder, ...path.split("/")]), TOTAL_LIMIT);
         return { kind: "file", path, size, executable: mode === MODE.executable, read };
     });
-    return readSelection(await select(entries, "The folder on GitHub"));
+    return readSelection(await select(entries, msg("The folder on GitHub")));
 }
 
 const apiOf =
@@ -75,12 +76,12 @@ async function resolve(api: Api, refAndPath: readonly string[]): Promise<{ commi
         if (!COMMIT.test(commit)) throw unexpected();
         return { commit, folder: parts.slice(length) };
     }
-    throw missing("GitHub has no public repository with this name and branch.");
+    throw missing(msg("GitHub has no public repository with this name and branch."));
 }
 
 /** Everything below `folder`, with paths relative to it. */
 async function list(api: Api, commit: string, folder: readonly string[]): Promise<Tree["tree"]> {
-    const noFolder = () => missing("The repository has no such folder.");
+    const noFolder = () => missing(msg("The repository has no such folder."));
     const whole = await treeOf(api, `${commit}?recursive=1`);
     if (!whole.truncated) {
         const prefix = folder.map(name => `${name}/`).join("");
@@ -98,22 +99,22 @@ async function list(api: Api, commit: string, folder: readonly string[]): Promis
     if (part.truncated)
         throw new DrydockError(
             "link.too-large",
-            "The folder on GitHub has too many files.",
-            "Link to a smaller folder.",
+            msg("The folder on GitHub has too many files."),
+            msg("Link to a smaller folder."),
         );
     return part.tree;
 }
 
 async function treeOf(api: Api, name: string): Promise<Tree> {
     const text = await api(`git/trees/${name}`, "application/vnd.github+json");
-    if (text === undefined) throw missing("GitHub has no public repository with this name and commit.");
+    if (text === undefined) throw missing(msg("GitHub has no public repository with this name and commit."));
     const tree = v.safeParse(v.pipe(v.string(), v.parseJson(), treeSchema), text);
     if (!tree.success) throw unexpected();
     return tree.output;
 }
 
-const missing = (message: string): DrydockError =>
-    new DrydockError("link.missing", message, "Check the address. Private repositories cannot be opened.");
+const missing = (message: Translatable): DrydockError =>
+    new DrydockError("link.missing", message, msg("Check the address. Private repositories cannot be opened."));
 
 const unexpected = (): DrydockError =>
-    new DrydockError("link.unreachable", "GitHub's response could not be read.", "Try again later.");
+    new DrydockError("link.unreachable", msg("GitHub's response could not be read."), msg("Try again later."));

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { decodeText, encodeText, fromBase64, readAll, toBase64, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg, type Message } from "../../shared/i18n/message";
 import { asText } from "../format/file-tree";
 import { foldersAbove } from "../workspace/saved-files";
 import { select, totalSize, type Incoming } from "../workspace/transfer/incoming";
@@ -26,11 +27,14 @@ export async function filesToShare(listing: Listing): Promise<LinkFiles> {
         if (kind !== "file") return { kind: kind === "folder" ? kind : "link", path };
         return { kind, path, size, executable: (mode & 0o100) !== 0, read: () => listing.read(path, TOTAL_LIMIT) };
     });
-    const selection = await select(entries, "The workspace").catch((thrown: unknown) => {
+    const selection = await select(entries, msg("The workspace")).catch((thrown: unknown) => {
         if (!(thrown instanceof DrydockError && thrown.code.startsWith("transfer.too-"))) throw thrown;
         const files = listing.entries.filter(({ kind }) => kind === "file");
         throw tooLargeForLink(
-            `The workspace is too large for a link: it has ${kilobytes(totalSize(files))} in ${listing.entries.length.toLocaleString("en")} files and folders.`,
+            msg(
+                "The workspace is too large for a link: it has {size} in {count, plural, one {# file} other {# files and folders}}.",
+                { size: kilobytes(totalSize(files)), count: listing.entries.length },
+            ),
         );
     });
     requireRoom(totalSize(selection.files));
@@ -72,7 +76,7 @@ export async function unpackFiles(packed: string): Promise<LinkFiles> {
     } catch (thrown) {
         throw thrown instanceof DrydockError ? thrown : damagedLink(thrown);
     }
-    return readSelection(await select(entries, "This link"));
+    return readSelection(await select(entries, msg("This link")));
 }
 
 async function gunzip(packed: string): Promise<Bytes> {
@@ -81,15 +85,20 @@ async function gunzip(packed: string): Promise<Bytes> {
         return await readAll(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")), UNPACKED_LIMIT);
     } catch (thrown) {
         if (!(thrown instanceof RangeError)) throw thrown;
-        throw tooLargeForLink(`This link unpacks to more than ${kilobytes(UNPACKED_LIMIT)}, which is the limit.`);
+        throw tooLargeForLink(
+            msg("This link unpacks to more than {limit}, which is the limit.", { limit: kilobytes(UNPACKED_LIMIT) }),
+        );
     }
 }
 
 function requireRoom(bytes: number): void {
     if (bytes > UNPACKED_LIMIT)
         throw tooLargeForLink(
-            `The workspace is too large for a link: its files take ${kilobytes(bytes)}, and the limit is ${kilobytes(UNPACKED_LIMIT)}.`,
+            msg("The workspace is too large for a link: its files take {size}, and the limit is {limit}.", {
+                size: kilobytes(bytes),
+                limit: kilobytes(UNPACKED_LIMIT),
+            }),
         );
 }
 
-const kilobytes = (bytes: number): string => `${Math.ceil(bytes / 1_000).toLocaleString("en")} kB`;
+const kilobytes = (bytes: number): Message => msg("{kilobytes, number} kB", { kilobytes: Math.ceil(bytes / 1_000) });

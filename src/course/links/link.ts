@@ -1,6 +1,7 @@
 /** The format of a link: what follows the "#" of its address. docs/reference/links.md describes it. */
 import { CLUSTER_KINDS, type ClusterKind } from "../../shared/domain/cluster-kinds";
 import { DrydockError } from "../../shared/errors";
+import { msg, type Translatable } from "../../shared/i18n/message";
 import { damagedLink, longLink } from "./errors";
 
 const VERSION = 1;
@@ -41,7 +42,7 @@ export function readLink(hash: string): Link {
     const fields = fieldsOf(hash);
     const version = fields.get("v") ?? "1";
     if (!/^[1-9]\d*$/.test(version)) throw damagedLink();
-    if (Number(version) > VERSION) throw newer("This link needs a newer version of Drydock.");
+    if (Number(version) > VERSION) throw newer(msg("This link needs a newer version of Drydock."));
     if (hash.length > LINK_LIMIT) throw longLink(hash.length, LINK_LIMIT);
     const [files, url, command] = [fields.get("files"), fields.get("url"), fields.get("run")?.trim()];
     const content = files && !url ? { files } : url && !files ? { url } : undefined;
@@ -76,7 +77,7 @@ function clusterOf(name: string | null): LinkCluster | undefined {
     if (!name) return undefined;
     const kind = CLUSTER_KINDS.find(one => one === name);
     if (kind === undefined || kind === "hosts")
-        throw newer("This link names a kind of cluster that this version of Drydock does not have.");
+        throw newer(msg("This link names a kind of cluster that this version of Drydock does not have."));
     return kind;
 }
 
@@ -87,10 +88,12 @@ function checkedCommand(command: string): string {
     if (command.length <= COMMAND_LIMIT && !HIDDEN.test(command)) return command;
     throw new DrydockError(
         "link.bad-command",
-        `A link's command must be one line of at most ${COMMAND_LIMIT.toLocaleString("en")} visible characters.`,
-        "A longer one belongs in a script among the link's files.",
+        msg("A link's command must be one line of at most {limit, number} visible characters.", {
+            limit: COMMAND_LIMIT,
+        }),
+        msg("A longer one belongs in a script among the link's files."),
     );
 }
 
-const newer = (message: string): DrydockError =>
-    new DrydockError("link.newer", message, "Reload the page, or open the link on the site where it was made.");
+const newer = (message: Translatable): DrydockError =>
+    new DrydockError("link.newer", message, msg("Reload the page, or open the link on the site where it was made."));

@@ -1,3 +1,4 @@
+import { t } from "../../shared/i18n/translate";
 import { readZip } from "../workspace/transfer/read-zip";
 import { select } from "../workspace/transfer/incoming";
 import { TOTAL_LIMIT } from "../workspace/workspace";
@@ -18,7 +19,7 @@ export async function readSource(
     if (source.kind === "github") return { workspace: await readGitHubFolder(network, source) };
     const bytes = await downloadFile(network, source.url.href, TOTAL_LIMIT);
     if (source.kind === "course") return { course: new Blob([bytes]) };
-    const zip = new File([bytes], `The file from ${source.url.host}`);
+    const zip = new File([bytes], t("The file from {host}", { host: source.url.host }));
     const { entries } = await readZip(zip, languages);
     return { workspace: await readSelection(await select(entries, zip.name), { unwrap: true }) };
 }

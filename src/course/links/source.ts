@@ -1,5 +1,6 @@
 /** What the `url` of a link names, and whether a page may ask for it. */
 import { DrydockError } from "../../shared/errors";
+import { msg, type Translatable } from "../../shared/i18n/message";
 import { isPublicName } from "../../sandbox/internet/online";
 
 export interface GitHubSource {
@@ -20,9 +21,9 @@ const URL_LIMIT = 2_000;
 /** `site`: the page's own address, against which a relative one is resolved. Throws "link.bad-source". */
 export function sourceOf(address: string, site: URL): Source {
     const url = parsed(address.trim(), site);
-    if (url.username || url.password) throw refused("A link's source cannot have a user name or a password.");
+    if (url.username || url.password) throw refused(msg("A link's source cannot have a user name or a password."));
     if (url.href.length > URL_LIMIT)
-        throw refused(`A source's address can have ${URL_LIMIT.toLocaleString("en")} characters.`);
+        throw refused(msg("A source's address can have {limit, number} characters.", { limit: URL_LIMIT }));
     if (!isAllowed(url, site)) throw notAllowed();
     return /^(www\.)?github\.com$/.test(url.host) ? onGitHub(url) : fileAt(url);
 }
@@ -33,7 +34,7 @@ export const isAllowed = (url: URL, site: URL): boolean =>
     (url.protocol === "https:" && isPublicName(url.hostname));
 
 export const notAllowed = (): DrydockError =>
-    refused("A link can download only from this site, or from a public host over https.");
+    refused(msg("A link can download only from this site, or from a public host over https."));
 
 function parsed(address: string, site: URL): URL {
     try {
@@ -41,7 +42,7 @@ function parsed(address: string, site: URL): URL {
         url.hash = "";
         return url;
     } catch (thrown) {
-        throw refused("The link's source is not a web address.", thrown);
+        throw refused(msg("The link's source is not a web address."), thrown);
     }
 }
 
@@ -60,7 +61,9 @@ function onGitHub(url: URL): Source {
             return fileAt(new URL(rawUrl(repository, rest)));
     }
     throw refused(
-        "This GitHub address is not a repository, a folder in one, or a zip or .drydock file in one. Browsers cannot read the files of a release.",
+        msg(
+            "This GitHub address is not a repository, a folder in one, or a zip or .drydock file in one. Browsers cannot read the files of a release.",
+        ),
     );
 }
 
@@ -72,18 +75,18 @@ function segments({ pathname }: URL): string[] {
     try {
         parts = decodeURIComponent(pathname).split("/");
     } catch (thrown) {
-        throw refused("The link's source is not a web address.", thrown);
+        throw refused(msg("The link's source is not a web address."), thrown);
     }
     // after an encoded slash, they would lead to another repository than the one that is shown
     if (parts.includes(".") || parts.includes(".."))
-        throw refused('A GitHub address cannot have "." or ".." in its path.');
+        throw refused(msg('A GitHub address cannot have "." or ".." in its path.'));
     return parts.filter(part => part !== "");
 }
 
-const refused = (message: string, cause?: unknown): DrydockError =>
+const refused = (message: Translatable, cause?: unknown): DrydockError =>
     new DrydockError(
         "link.bad-source",
         message,
-        "Use the https address of a folder on GitHub, a zip or a .drydock file.",
+        msg("Use the https address of a folder on GitHub, a zip or a .drydock file."),
         { cause },
     );

@@ -2,12 +2,13 @@
 import type { FileSystemTree } from "@webcontainer/api";
 import type { GuestFiles } from "../../machine/agent/agent";
 import { encodeText, type Bytes } from "../../shared/bytes/bytes";
-import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
+import { asDrydockError, DrydockError, textOf } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
 import { sameBytes } from "../../shared/bytes/same-bytes";
 import { Signal, Store } from "../../shared/state/store";
 import { filesOf } from "../format/file-tree";
 import type { WorkspaceStore } from "../../shared/storage/stores";
+import { msg } from "../../shared/i18n/message";
 import { exists, missing } from "./refusals";
 import type { GuestShell } from "./guest-links";
 import { GuestSync, isGone, listGuest, type GuestNews } from "./guest-sync";
@@ -103,8 +104,10 @@ class KeptWorkspace implements Workspace {
                 asDrydockError(
                     thrown,
                     "workspace.unreadable",
-                    "Your saved files could not be read.",
-                    "The lesson starts with its original files. Before you change them, reload the page to try again. A saved file that you replace is set aside in this browser, not deleted.",
+                    msg("Your saved files could not be read."),
+                    msg(
+                        "The lesson starts with its original files. Before you change them, reload the page to try again. A saved file that you replace is set aside in this browser, not deleted.",
+                    ),
                 ),
             );
         }
@@ -345,8 +348,11 @@ class KeptWorkspace implements Workspace {
             if (!isGone(thrown))
                 throw new DrydockError(
                     "workspace.not-written",
-                    `The machine could not store "${paths[0] ?? ""}": ${messageOf(thrown)}`,
-                    "The file is kept in the browser. Check whether the machine's disk is full.",
+                    msg('The machine could not store "{path}": {reason}', {
+                        path: paths[0] ?? "",
+                        reason: textOf(thrown),
+                    }),
+                    msg("The file is kept in the browser. Check whether the machine's disk is full."),
                     { cause: thrown },
                 );
             for (const path of paths) this.#dirty.add(path);

@@ -1,6 +1,7 @@
 /** Links and modes in the guest's workspace, for which the agent has no operations of its own. */
 import type { Agent } from "../../machine/agent/agent";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { WORKSPACE } from "./workspace";
 
 export type GuestShell = Pick<Agent, "exec">;
@@ -11,8 +12,8 @@ async function run(shell: GuestShell, script: string, args: readonly string[]): 
     if (code === 0) return stdout;
     throw new DrydockError(
         "workspace.command-failed",
-        `The machine could not read or restore a link or mode: ${stderr.trim()}`,
-        "Try again when no program is changing these files.",
+        msg("The machine could not read or restore a link or mode: {output}", { output: stderr.trim() }),
+        msg("Try again when no program is changing these files."),
     );
 }
 

@@ -5,7 +5,8 @@
  */
 import { adviceFor, RUN_AGAIN } from "../../shared/advice";
 import type { GuestFiles } from "../../machine/agent/agent";
-import { DrydockError, messageOf } from "../../shared/errors";
+import { DrydockError, textOf } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { makeLink, readLinks, setMode, type GuestShell } from "./guest-links";
 import { isScript } from "./saved-files";
 import type { ArchiveEntry } from "./trash/archive";
@@ -203,8 +204,8 @@ export class GuestSync {
             if (this.#stopped)
                 throw new DrydockError(
                     "agent.gone",
-                    "The machine is gone.",
-                    "The change is applied when the machine is back.",
+                    msg("The machine is gone."),
+                    msg("The change is applied when the machine is back."),
                 );
             try {
                 await work();
@@ -291,8 +292,8 @@ export class GuestSync {
         this.#news.problem(
             new DrydockError(
                 "workspace.not-watched",
-                "The file list no longer follows changes that programs in the machine make.",
-                adviceFor({ page: "Reload the page.", commandLine: RUN_AGAIN }),
+                msg("The file list no longer follows changes that programs in the machine make."),
+                adviceFor({ page: msg("Reload the page."), commandLine: RUN_AGAIN }),
                 { cause: error },
             ),
         );
@@ -303,8 +304,8 @@ export class GuestSync {
         this.#news.problem(
             new DrydockError(
                 "workspace.not-read",
-                `A change in the machine could not be read: ${messageOf(thrown)}`,
-                adviceFor({ page: "Reload the page if a file looks out of date.", commandLine: RUN_AGAIN }),
+                msg("A change in the machine could not be read: {reason}", { reason: textOf(thrown) }),
+                adviceFor({ page: msg("Reload the page if a file looks out of date."), commandLine: RUN_AGAIN }),
                 { cause: thrown },
             ),
         );

@@ -1,5 +1,6 @@
 /** The files of a workspace in memory, which of them may be kept, and the list that is shown. */
 import { DrydockError } from "../../shared/errors";
+import { msg, sentences } from "../../shared/i18n/message";
 import { isWorkspacePath } from "../format/markdown/fences";
 import { missing } from "./refusals";
 import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT, type Listing, type WorkspaceEntry } from "./workspace";
@@ -134,12 +135,26 @@ export class KeptFiles {
     get overflow(): DrydockError | undefined {
         const left = this.#left();
         if (left.length === 0) return undefined;
-        const what = left.length === 1 ? `"${left[0]![0]}" is` : `${left.length} files are`;
+        const [megabytes, limit] = [TOTAL_LIMIT >> 20, COUNT_LIMIT];
         const folder = this.#fullest();
         return new DrydockError(
             "workspace.full",
-            `${what} only in the machine: the workspace has more than ${TOTAL_LIMIT >> 20} MB or ${COUNT_LIMIT} files.`,
-            `What is only there is lost when the machine restarts. Remove what you do not need${folder ? `; most is in the folder "${folder}"` : ""}.`,
+            left.length === 1
+                ? msg('"{path}" is only in the machine: the workspace has more than {megabytes} MB or {limit} files.', {
+                      path: left[0]![0],
+                      megabytes,
+                      limit,
+                  })
+                : msg(
+                      "{count, plural, one {# file is} other {# files are}} only in the machine: the workspace has more than {megabytes} MB or {limit} files.",
+                      { count: left.length, megabytes, limit },
+                  ),
+            sentences(
+                msg("What is only there is lost when the machine restarts."),
+                folder
+                    ? msg('Remove what you do not need; most is in the folder "{folder}".', { folder })
+                    : msg("Remove what you do not need."),
+            ),
         );
     }
 
@@ -189,8 +204,11 @@ export class KeptFiles {
         if (this.hasRoom(path, size)) return undefined;
         return new DrydockError(
             "workspace.full",
-            `The workspace has more than ${TOTAL_LIMIT >> 20} MB or ${COUNT_LIMIT} files, so "${path}" is only in the machine.`,
-            "It is lost when the machine restarts. Remove files that you do not need.",
+            msg(
+                'The workspace has more than {totalMegabytes} MB or {limit} files, so "{path}" is only in the machine.',
+                { totalMegabytes: TOTAL_LIMIT >> 20, limit: COUNT_LIMIT, path },
+            ),
+            msg("It is lost when the machine restarts. Remove files that you do not need."),
         );
     }
 }
@@ -208,8 +226,11 @@ export function foldersAbove(path: string): string[] {
 const tooLarge = (path: string) =>
     new DrydockError(
         "workspace.file-too-large",
-        `"${path}" is larger than ${FILE_LIMIT >> 20} MB, so it is only in the machine.`,
-        "It is lost when the machine restarts.",
+        msg('"{path}" is larger than {megabytes} MB, so it is only in the machine.', {
+            path,
+            megabytes: FILE_LIMIT >> 20,
+        }),
+        msg("It is lost when the machine restarts."),
     );
 
 /** A path that stays inside the workspace. */
@@ -221,7 +242,7 @@ export function goodPath(path: string): string {
     if (isPath(path)) return path;
     throw new DrydockError(
         "workspace.bad-path",
-        `"${path}" is not a valid file name in the workspace.`,
-        'Use a name without a leading slash and without "..".',
+        msg('"{path}" is not a valid file name in the workspace.', { path }),
+        msg('Use a name without a leading slash and without "..".'),
     );
 }

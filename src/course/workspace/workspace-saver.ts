@@ -2,6 +2,7 @@
 import { asDrydockError, type DrydockError } from "../../shared/errors";
 import { Store } from "../../shared/state/store";
 import type { WorkspaceStore } from "../../shared/storage/stores";
+import { msg } from "../../shared/i18n/message";
 import type { SaveState } from "./workspace";
 
 export class WorkspaceSaver {
@@ -58,8 +59,8 @@ export class WorkspaceSaver {
             const error = asDrydockError(
                 thrown,
                 "workspace.not-saved",
-                "Your files could not be saved in the browser.",
-                "They are still in the machine, so keep this tab open. Drydock tries again at the next change.",
+                msg("Your files could not be saved in the browser."),
+                msg("They are still in the machine, so keep this tab open. Drydock tries again at the next change."),
             );
             this.saved.set({ kind: "failed", error });
             this.onProblem(error);

@@ -2,6 +2,7 @@
 import { gitFolderOf } from "./git-history";
 import { DrydockError } from "../../../shared/errors";
 import { sameBytes } from "../../../shared/bytes/same-bytes";
+import { msg } from "../../../shared/i18n/message";
 import { foldersAbove, goodPath, isScript, KeptFiles } from "../saved-files";
 import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT, type Listing, type Workspace } from "../workspace";
 import type { Selection } from "./incoming";
@@ -128,14 +129,17 @@ function requireRoom(workspace: Workspace, { files, replaced, aside }: Addition)
     if (refused)
         throw new DrydockError(
             "transfer.needs-machine",
-            `"${refused.path}" can be added only while the machine runs.`,
-            `Nothing was added. Try again when the terminal shows a prompt. Without the machine, the browser stores ${COUNT_LIMIT.toLocaleString("en")} files of up to ${FILE_LIMIT >> 20} MB, and ${TOTAL_LIMIT >> 20} MB in all.`,
+            msg('"{path}" can be added only while the machine runs.', { path: refused.path }),
+            msg(
+                "Nothing was added. Try again when the terminal shows a prompt. Without the machine, the browser stores {limit, number} files of up to {megabytes} MB, and {totalMegabytes} MB in all.",
+                { limit: COUNT_LIMIT, megabytes: FILE_LIMIT >> 20, totalMegabytes: TOTAL_LIMIT >> 20 },
+            ),
         );
 }
 
 const linkInTheWay = (path: string) =>
     new DrydockError(
         "transfer.link-in-the-way",
-        `"${path}" in the workspace is a link or a special file, and cannot be replaced.`,
-        "Nothing was added. Remove or rename it in the terminal, and try again.",
+        msg('"{path}" in the workspace is a link or a special file, and cannot be replaced.', { path }),
+        msg("Nothing was added. Remove or rename it in the terminal, and try again."),
     );

@@ -2,6 +2,7 @@
 import { isHistory, requiredFolders } from "./git-history";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
+import { msg, sentences, type Message, type Translatable } from "../../../shared/i18n/message";
 import { foldersAbove, isPath } from "../saved-files";
 import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT } from "../workspace";
 
@@ -56,7 +57,7 @@ export const isWanted = (folder: string): boolean => !LEFT_OUT.includes(folder) 
  */
 export async function select(
     entries: Iterable<Incoming> | AsyncIterable<Incoming>,
-    source: string,
+    source: Translatable,
     { withHistory = false } = {},
 ): Promise<Selection> {
     const files = new Map<string, IncomingFile>();
@@ -116,44 +117,61 @@ export async function readSelection({ files }: Pick<Selection, "files">): Promis
 export const totalSize = (files: readonly { size: number }[]): number => files.reduce((sum, { size }) => sum + size, 0);
 
 /** The largest of some files, in words. */
-export function largest(files: readonly { path: string; size: number }[]): string {
+export function largest(files: readonly { path: string; size: number }[]): Message {
     const { path, size } = files.reduce((most, file) => (file.size > most.size ? file : most));
-    return `The largest file is "${path}" (${(size / (1 << 20)).toFixed(1)} MB).`;
+    return msg('The largest file is "{path}" ({megabytes, number, ::.0} MB).', { path, megabytes: size / (1 << 20) });
 }
 
 /** macOS stores "é" as two characters, and a Dockerfile that names the file has it as one. */
-function cleanPath(path: string, source: string): string {
+function cleanPath(path: string, source: Translatable): string {
     const parts = path.split("/").filter(part => part !== "" && part !== ".");
     // some services give their zips an entry "/"
     if (parts.includes("..") || (parts.length > 0 && /^(\/|[a-z]:\/)/i.test(path)))
         throw new DrydockError(
             "transfer.outside",
-            `${source} has a path that leads out of the workspace: "${path.slice(0, 200)}".`,
-            'Nothing was added. Zip the project\'s folder again, so that no path starts with "/" or has "..".',
+            msg('{source} has a path that leads out of the workspace: "{path}".', { source, path: path.slice(0, 200) }),
+            msg('Nothing was added. Zip the project\'s folder again, so that no path starts with "/" or has "..".'),
         );
     return parts.join("/").normalize("NFC");
 }
 
-const badName = (path: string, source: string) =>
+const badName = (path: string, source: Translatable) =>
     new DrydockError(
         "transfer.bad-name",
-        `${source} has a name that the workspace cannot take: ${JSON.stringify(path.slice(0, 200))}.`,
-        "Nothing was added. Rename it: a path can have 400 characters, a name 255 bytes, and neither has backslashes or control characters.",
+        msg("{source} has a name that the workspace cannot take: {path}.", {
+            source,
+            path: JSON.stringify(path.slice(0, 200)),
+        }),
+        msg(
+            "Nothing was added. Rename it: a path can have 400 characters, a name 255 bytes, and neither has backslashes or control characters.",
+        ),
     );
 
-const twice = (path: string, source: string) =>
-    new DrydockError("transfer.twice", `${source} has "${path}" twice.`, "Nothing was added. Rename or remove one.");
+const twice = (path: string, source: Translatable) =>
+    new DrydockError(
+        "transfer.twice",
+        msg('{source} has "{path}" twice.', { source, path }),
+        msg("Nothing was added. Rename or remove one."),
+    );
 
-const tooMany = (what: string, source: string) =>
+const tooMany = (what: "files" | "folders", source: Translatable) =>
     new DrydockError(
         "transfer.too-many",
-        `${source} has more than ${COUNT_LIMIT.toLocaleString("en")} ${what}, which is the limit.`,
-        "Nothing was added. Leave out build output and data, and try again.",
+        what === "files"
+            ? msg("{source} has more than {limit, number} files, which is the limit.", { source, limit: COUNT_LIMIT })
+            : msg("{source} has more than {limit, number} folders, which is the limit.", {
+                  source,
+                  limit: COUNT_LIMIT,
+              }),
+        msg("Nothing was added. Leave out build output and data, and try again."),
     );
 
-const tooLarge = (files: readonly IncomingFile[], source: string) =>
+const tooLarge = (files: readonly IncomingFile[], source: Translatable) =>
     new DrydockError(
         "transfer.too-large",
-        `${source} has more than ${TOTAL_LIMIT >> 20} MB of files, which is the limit.`,
-        `Nothing was added. Leave out build output and data, and try again. ${largest(files)}`,
+        msg("{source} has more than {totalMegabytes} MB of files, which is the limit.", {
+            source,
+            totalMegabytes: TOTAL_LIMIT >> 20,
+        }),
+        sentences(msg("Nothing was added. Leave out build output and data, and try again."), largest(files)),
     );

@@ -6,6 +6,7 @@ import { Inflate } from "fflate";
 import { concatBytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { zipName } from "../../../shared/bytes/zip-name";
+import { msg, type Translatable } from "../../../shared/i18n/message";
 import type { Incoming } from "./incoming";
 
 const SIGNATURE = { local: 0x04034b50, entry: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
@@ -68,7 +69,9 @@ export async function readZip(zip: File, languages: readonly string[] = []): Pro
             at += 46 + rawName.byteLength + extra.byteLength + directory.getUint16(at + 32, true);
         }
     } catch (thrown) {
-        throw thrown instanceof DrydockError ? thrown : damaged(`${zip.name} is not a zip, or is incomplete.`, thrown);
+        throw thrown instanceof DrydockError
+            ? thrown
+            : damaged(msg("{zip} is not a zip, or is incomplete.", { zip: zip.name }), thrown);
     }
     return content;
 }
@@ -88,8 +91,11 @@ async function readDirectory(zip: File): Promise<DataView> {
     if (size > DIRECTORY_LIMIT && size < zip.size)
         throw new DrydockError(
             "transfer.too-many",
-            `${zip.name} has too many files: their list alone is larger than ${DIRECTORY_LIMIT >> 20} MB.`,
-            "Nothing was added. Zip the project without node_modules, build output and data.",
+            msg("{zip} has too many files: their list alone is larger than {megabytes} MB.", {
+                zip: zip.name,
+                megabytes: DIRECTORY_LIMIT >> 20,
+            }),
+            msg("Nothing was added. Zip the project without node_modules, build output and data."),
         );
     return slice(zip, offset, size);
 }
@@ -127,10 +133,15 @@ function extraField(extra: DataView, id: number): DataView | undefined {
 
 async function unpack(zip: File, path: string, packed: Packed): Promise<Uint8Array> {
     const { size, packedSize, offset, method } = packed;
-    const advice = "Nothing was added. Extract it on your computer, and add the folder.";
-    if (packed.encrypted) throw new DrydockError("transfer.encrypted", `${zip.name} has a password.`, advice);
+    const advice = msg("Nothing was added. Extract it on your computer, and add the folder.");
+    if (packed.encrypted)
+        throw new DrydockError("transfer.encrypted", msg("{zip} has a password.", { zip: zip.name }), advice);
     if (method !== METHOD.stored && method !== METHOD.deflate)
-        throw new DrydockError("transfer.compression", `${zip.name} uses a compression other than Deflate.`, advice);
+        throw new DrydockError(
+            "transfer.compression",
+            msg("{zip} uses a compression other than Deflate.", { zip: zip.name }),
+            advice,
+        );
     try {
         // the limits count `size`, so that is what bounds the work
         if (packedSize > 2 * size + PIECE) throw new Error("it is far larger packed than unpacked");
@@ -142,7 +153,7 @@ async function unpack(zip: File, path: string, packed: Packed): Promise<Uint8Arr
         if (bytes.byteLength !== size || crc32(bytes) !== packed.checksum) throw new Error("its checksum differs");
         return bytes;
     } catch (thrown) {
-        throw damaged(`"${path}" in ${zip.name} is damaged.`, thrown);
+        throw damaged(msg('"{path}" in {zip} is damaged.', { path, zip: zip.name }), thrown);
     }
 }
 
@@ -177,5 +188,7 @@ const part = (view: DataView, at: number, length: number) => new DataView(view.b
 const bytesOf = (view: DataView) => new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 const long = (view: DataView, at: number) => Number(view.getBigUint64(at, true));
 
-const damaged = (message: string, cause: unknown) =>
-    new DrydockError("transfer.damaged", message, "Nothing was added. Download or create the zip again.", { cause });
+const damaged = (message: Translatable, cause: unknown) =>
+    new DrydockError("transfer.damaged", message, msg("Nothing was added. Download or create the zip again."), {
+        cause,
+    });

@@ -3,6 +3,7 @@ import { Zip, ZipDeflate, ZipPassThrough } from "fflate";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { inParallel } from "../../../shared/async/parallel";
+import { msg, sentences } from "../../../shared/i18n/message";
 import type { Listing } from "../workspace";
 import { folderAmong, GENERATED, largest, totalSize } from "./incoming";
 
@@ -70,19 +71,27 @@ export async function writeZip(
 }
 
 function requireLimits(entries: Listing["entries"], files: Listing["entries"]): void {
-    const advice = `Move what you do not need out of /${TOP}, and try again.`;
+    const advice = msg("Move what you do not need out of {folder}, and try again.", { folder: `/${TOP}` });
     if (entries.length === 0)
-        throw new DrydockError("transfer.empty", "The workspace has no files to download.", "Create or add some.");
+        throw new DrydockError(
+            "transfer.empty",
+            msg("The workspace has no files to download."),
+            msg("Create or add some."),
+        );
     if (entries.length > DOWNLOAD_LIMITS.entries)
         throw new DrydockError(
             "transfer.too-many",
-            `The workspace has more than ${DOWNLOAD_LIMITS.entries.toLocaleString("en")} files and folders, which is the limit of a download.`,
+            msg("The workspace has more than {limit, number} files and folders, which is the limit of a download.", {
+                limit: DOWNLOAD_LIMITS.entries,
+            }),
             advice,
         );
     if (totalSize(files) > DOWNLOAD_LIMITS.bytes)
         throw new DrydockError(
             "transfer.too-large",
-            `The workspace has more than ${DOWNLOAD_LIMITS.bytes >> 20} MB of files, which is the limit of a download.`,
-            `${advice} ${largest(files)}`,
+            msg("The workspace has more than {megabytes} MB of files, which is the limit of a download.", {
+                megabytes: DOWNLOAD_LIMITS.bytes >> 20,
+            }),
+            sentences(advice, largest(files)),
         );
 }

@@ -4,6 +4,7 @@ import { adviceFor } from "../../../shared/advice";
 import { concatBytes, decodeText, encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import type { WorkspaceStore } from "../../../shared/storage/stores";
+import { msg } from "../../../shared/i18n/message";
 import { isScript } from "../saved-files";
 
 /** Without `mode`, an existing file or folder keeps its own. A file without `bytes` was too large to be copied. */
@@ -74,9 +75,9 @@ export async function loadArchive(store: WorkspaceStore, key: string): Promise<A
     } catch (thrown) {
         throw new DrydockError(
             "workspace.archive-unreadable",
-            "The saved copy of these files is damaged, or a newer version of Drydock wrote it.",
+            msg("The saved copy of these files is damaged, or a newer version of Drydock wrote it."),
             adviceFor({
-                page: "Nothing has changed. Reload the page to get the newest version.",
+                page: msg("Nothing has changed. Reload the page to get the newest version."),
                 commandLine: "Nothing has changed. Update Drydock.",
             }),
             { cause: thrown },

@@ -1,6 +1,7 @@
 /** Every change that can be undone goes one way: plan it, store what it displaces, then apply it. */
 import { oneAtATime } from "../../../shared/async/exclusively";
 import { asDrydockError, DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { KeptFiles } from "../saved-files";
 import { FILE_LIMIT, type Listing, type Workspace } from "../workspace";
 import { fileEntries, hasUsualMode, modeOf, usualMode, type ArchiveEntry } from "./archive";
@@ -113,7 +114,7 @@ export class WorkspaceTrash implements Trash {
         } catch (thrown) {
             // deleting files must remain possible in a full storage, since that is what frees it
             if (!confirm) throw thrown;
-            const error = asDrydockError(thrown, "workspace.not-saved", "The browser could not store a copy.", "");
+            const error = asDrydockError(thrown, "workspace.not-saved", msg("The browser could not store a copy."), "");
             await ask({ kind: "storage", error });
             return undefined;
         }
@@ -142,10 +143,14 @@ function requireRoom(write: readonly ArchiveEntry[], { displaced }: Plan, stored
     if (refused)
         throw new DrydockError(
             "workspace.needs-machine",
-            `"${refused.path}" can be restored only while the machine runs.`,
-            "Nothing has changed. Try again when the terminal shows a prompt.",
+            msg('"{path}" can be restored only while the machine runs.', { path: refused.path }),
+            msg("Nothing has changed. Try again when the terminal shows a prompt."),
         );
 }
 
 const nothingToUndo = (): DrydockError =>
-    new DrydockError("workspace.nothing-to-undo", "These files are no longer in the trash.", "Nothing has changed.");
+    new DrydockError(
+        "workspace.nothing-to-undo",
+        msg("These files are no longer in the trash."),
+        msg("Nothing has changed."),
+    );
