@@ -5,6 +5,7 @@
 import { secureContext } from "../../../shared/browser/secure-context";
 import { sameBytes } from "../../../shared/bytes/same-bytes";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import type { KeptPoint, KeptPoints, SetAsidePoint } from "../../../machine/checkpoints";
 import {
     BEFORE_GOING_BACK,
@@ -144,4 +145,5 @@ const kept = (point: KeptPoint, gone: ReadonlySet<string>): KeptMachine => ({
 
 const isSame = (one: Uint8Array | undefined, other: Uint8Array): boolean => one !== undefined && sameBytes(one, other);
 
-const missing = () => new DrydockError("point.missing", "This checkpoint no longer exists.", "Choose another one.");
+const missing = () =>
+    new DrydockError("point.missing", msg("This checkpoint no longer exists."), msg("Choose another one."));

@@ -7,7 +7,8 @@ import { asDrydockError, DrydockError, isAbort } from "../../../shared/errors";
 import { Lifetime, type Stop } from "../../../shared/async/lifetime";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { Store } from "../../../shared/state/store";
-import type { KeepState } from "../../ui/checkpoints/checkpoints";
+import { msg } from "../../../shared/i18n/message";
+import { NOT_RESTORED, type KeepState } from "../../ui/checkpoints/checkpoints";
 import { reached } from "../../ui/common/reached";
 import type { SandboxState } from "../../ui/sandbox";
 import type { TerminalMemory } from "../../ui/terminal/terminal-tab.svelte";
@@ -263,7 +264,7 @@ export class MachineKeeper {
         if (!from || state.kind !== "ready" || !state.fallback?.code.startsWith("point.")) return;
         this.#forgetVm();
         this.#vm.own.add(from.id); // a return to its lesson would only fail in the same way
-        this.#turn = this.#turn.then(() => setAside(from, "Could not be restored", this.#options.points));
+        this.#turn = this.#turn.then(() => setAside(from, NOT_RESTORED, this.#options.points));
     }
 
     /** A fresh VM has replaced the last one. The open lesson resumes in it; the others keep their checkpoints. */
@@ -393,6 +394,6 @@ const problem = (thrown: unknown): DrydockError =>
     asDrydockError(
         thrown,
         "point.failed",
-        "Could not save a checkpoint.",
-        "Continue working: files and progress are saved, and Drydock tries again automatically.",
+        msg("Could not save a checkpoint."),
+        msg("Continue working: files and progress are saved, and Drydock tries again automatically."),
     );

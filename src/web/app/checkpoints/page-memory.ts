@@ -3,10 +3,12 @@ import * as v from "valibot";
 import type { ShellMemory, ShellState } from "../../../machine/agent/shell";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import type { CommandRecord } from "../../../course/checks/check";
 import type { EngineMemory, Gap } from "../../../course/runner/runner";
 import type { FileContent } from "../../../course/format/file-tree";
 import { readBack, written } from "../../../course/format/packaging/written-content";
+import { PARTLY_RESTORED } from "../../ui/checkpoints/checkpoints";
 import type { TerminalMemory } from "../../ui/terminal/terminal-tab.svelte";
 import type { KeptPoint, KeptPoints, Unreadable } from "../../../machine/checkpoints";
 import type { MachineLife } from "../session/machine-life";
@@ -113,7 +115,7 @@ export async function pageMemoryOf(
         memory = "damaged";
     }
     if (typeof memory === "object") return memory;
-    await setAside(point, "Not fully restored", open);
+    await setAside(point, PARTLY_RESTORED, open);
     report(unreadable(memory));
     return undefined;
 }
@@ -121,8 +123,12 @@ export async function pageMemoryOf(
 const unreadable = (why: Unreadable): DrydockError =>
     new DrydockError(
         `point.page-${why}`,
-        `The terminals and progress in your checkpoint cannot be restored: ${why === "newer" ? "a newer version of Drydock saved them" : "that part is damaged"}.`,
-        "You continue with new terminals and your latest progress. The checkpoint has not been deleted.",
+        why === "newer"
+            ? msg(
+                  "The terminals and progress in your checkpoint cannot be restored: a newer version of Drydock saved them.",
+              )
+            : msg("The terminals and progress in your checkpoint cannot be restored: that part is damaged."),
+        msg("You continue with new terminals and your latest progress. The checkpoint has not been deleted."),
     );
 
 /** undefined: another version of this page has written it, or it is damaged. */

@@ -1,5 +1,6 @@
 /** Puts a lesson where it was when its machine was kept. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import type { RecalledTerminal } from "../../ui/terminal/terminal-tab.svelte";
 import { isResumed, type MachineState } from "../../../machine/machine";
 import { readNote, writeNote } from "./last-checkpoint";
@@ -71,7 +72,7 @@ export async function recallLesson(
 const notRecalled = (cause: unknown) =>
     new DrydockError(
         "point.not-recalled",
-        "The machine was restored, but the browser could not save the checkpoint's files.",
-        "Look at the file list before you continue. Free space in the browser's storage if it is full.",
+        msg("The machine was restored, but the browser could not save the checkpoint's files."),
+        msg("Look at the file list before you continue. Free space in the browser's storage if it is full."),
         { cause },
     );

@@ -1,5 +1,6 @@
 /** Checkpoints that this page cannot use. They stay until the student removes them, and the student is told. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import type { KeptPoint, KeptPoints, Unreadable } from "../../../machine/checkpoints";
 import { readNote } from "./last-checkpoint";
 
@@ -41,7 +42,7 @@ const unreadable = (why: Unreadable): DrydockError =>
     new DrydockError(
         `point.${why}`,
         why === "newer"
-            ? "A checkpoint in this browser was saved by a newer version of Drydock and cannot be restored here."
-            : "A checkpoint in this browser is damaged and cannot be restored.",
-        "It has been set aside, not deleted. Your files and progress are not affected.",
+            ? msg("A checkpoint in this browser was saved by a newer version of Drydock and cannot be restored here.")
+            : msg("A checkpoint in this browser is damaged and cannot be restored."),
+        msg("It has been set aside, not deleted. Your files and progress are not affected."),
     );

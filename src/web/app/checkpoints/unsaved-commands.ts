@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { profileStorage } from "../../../shared/browser/profile";
 import { DrydockError } from "../../../shared/errors";
+import { list, msg } from "../../../shared/i18n/message";
 import { onlyLooks } from "../../../course/runner/lost-work";
 
 const KEY = "drydock.unsaved-commands:";
@@ -76,6 +77,15 @@ export class UnsavedCommands {
 const lost = ({ commands, earlier }: v.InferOutput<typeof storedSchema>): DrydockError =>
     new DrydockError(
         "point.behind",
-        `The machine stopped before your last commands were saved: ${commands.map(text => `“${text}”`).join(", ")}${earlier > 0 ? `, and ${earlier} before them` : ""}.`,
-        "Run them again to redo their changes to containers and images. Your progress is not affected.",
+        msg(
+            "{earlier, plural, =0 {The machine stopped before your last commands were saved: {commands}.} other {The machine stopped before your last commands were saved: {commands}, and # before them.}}",
+            {
+                commands: list(
+                    commands.map(text => `“${text}”`),
+                    "commas",
+                ),
+                earlier,
+            },
+        ),
+        msg("Run them again to redo their changes to containers and images. Your progress is not affected."),
     );

@@ -7,6 +7,8 @@ import { siteUrl } from "../../../shared/browser/site";
 import type { SandboxConfig } from "../../../shared/domain/sandbox-offer";
 import { DrydockError } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
+import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
+import { translate } from "../../../shared/i18n/translate";
 import type { Lesson } from "../../../course/format/lesson";
 import { whyNotOnSandbox } from "../../../course/format/requirements/sandbox-needs";
 import type { SandboxStatus } from "../../../machine/remote/remote-sandbox";
@@ -88,7 +90,7 @@ export class PagePlacement implements Placement {
             // without the stored offer, the next page would try the server again, for ever
             if (code === "sandbox.unfit" && lastOffer.read()) void this.#leave(() => undefined);
             if (code !== "gateway.restarted") return;
-            this.#say("Your instructor has restarted your sandbox. Your files are kept; its containers are gone.");
+            this.#say(msg("Your instructor has restarted your sandbox. Your files are kept; its containers are gone."));
             void page.workbench.restartMachine();
         });
     }
@@ -96,7 +98,7 @@ export class PagePlacement implements Placement {
     async switch(): Promise<void> {
         const { onServer } = this;
         if (!onServer && this.#refuses()) return;
-        if (!(await this.#page.workbench.question.ask(onServer ? toTab : toServer))) return;
+        if (!(await this.#page.workbench.question.ask(onServer ? toTab() : toServer()))) return;
         await this.#leave(() => {
             if (!choose(onServer ? "tab" : "server") && !onServer) throw notStored();
             this.#guest?.end();
@@ -142,13 +144,13 @@ export class PagePlacement implements Placement {
         return this.parts.config?.access === "class" ? this.parts.classToken() : this.#link;
     }
 
-    #whyNot(lesson: Lesson): string | undefined {
+    #whyNot(lesson: Lesson): Translatable | undefined {
         const { config } = this.parts;
-        if (!config) return "This server offers no sandboxes at the moment.";
+        if (!config) return msg("This server offers no sandboxes at the moment.");
         if (this.#credential() === undefined)
             return config.access === "class"
-                ? "Join the class to get a sandbox on the server."
-                : "To get a sandbox on the server, open the link from whoever runs it.";
+                ? msg("Join the class to get a sandbox on the server.")
+                : msg("To get a sandbox on the server, open the link from whoever runs it.");
         const last = v.safeParse(v.pipe(v.string(), v.parseJson(), offerSchema), lastOffer.read());
         return whyNotOnSandbox(lesson, this.status.state.offer ?? (last.success ? last.output : config.offer));
     }
@@ -156,12 +158,12 @@ export class PagePlacement implements Placement {
     /** True, with a notice, if the open lesson cannot run on the server. */
     #refuses(): boolean {
         const reason = this.#whyNot(this.#lesson());
-        if (reason !== undefined) this.#say(`The machine runs in this tab. ${reason}`);
+        if (reason !== undefined) this.#say(sentences(msg("The machine runs in this tab."), reason));
         return reason !== undefined;
     }
 
-    #say(text: string): void {
-        this.parts.notices.say(text, undefined, LONG_SHOWN_MILLISECONDS);
+    #say(text: Translatable): void {
+        this.parts.notices.say(translate(text), undefined, LONG_SHOWN_MILLISECONDS);
     }
 
     #leave(commit: () => void): Promise<void> {
@@ -203,8 +205,8 @@ async function requireSite(): Promise<void> {
     } catch (cause) {
         throw new DrydockError(
             "sandbox.no-site",
-            "The server is not responding, and the machine for this tab is downloaded from it too.",
-            "Keep this page open, and try again when the server is back.",
+            msg("The server is not responding, and the machine for this tab is downloaded from it too."),
+            msg("Keep this page open, and try again when the server is back."),
             { cause },
         );
     }
@@ -213,6 +215,6 @@ async function requireSite(): Promise<void> {
 const notStored = (): DrydockError =>
     new DrydockError(
         "sandbox.no-storage",
-        "The browser does not let this page store your choice.",
-        "Allow this site to store data, then try again.",
+        msg("The browser does not let this page store your choice."),
+        msg("Allow this site to store data, then try again."),
     );

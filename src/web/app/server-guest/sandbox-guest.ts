@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
 import type { Store } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import type { Lesson } from "../../../course/format/lesson";
 import { whyNotOnSandbox } from "../../../course/format/requirements/sandbox-needs";
 import type { Machine } from "../../../machine/machine";
@@ -132,7 +133,7 @@ export class SandboxGuest extends ServerGuest {
         const reason = offer && whyNotOnSandbox(lesson, offer);
         if (reason) {
             if (!continued) this.#machine?.discard();
-            throw new DrydockError("sandbox.unfit", reason, "Run the lesson in this tab.");
+            throw new DrydockError("sandbox.unfit", reason, msg("Run the lesson in this tab."));
         }
         const cluster = lesson.cluster ? lesson.id : undefined;
         const { attempt } = this;
@@ -144,15 +145,19 @@ export class SandboxGuest extends ServerGuest {
 const inOtherTab = (): DrydockError =>
     new DrydockError(
         "sandbox.other-tab",
-        "Your sandbox is open in another tab.",
-        "You have only one. If you move it here, containers and images stay, but the other tab's terminals close.",
+        msg("Your sandbox is open in another tab."),
+        msg("You have only one. If you move it here, containers and images stay, but the other tab's terminals close."),
     );
 
 const notFresh = ({ title, cluster, drill }: Lesson): DrydockError =>
     new DrydockError(
         "sandbox.not-fresh",
-        cluster || drill
-            ? `"${title}" needs a fresh sandbox${drill ? "" : " for its cluster"}.`
-            : `Your sandbox runs another lesson's cluster, and "${title}" needs one without it.`,
-        "A fresh sandbox replaces the one that is still running.",
+        drill
+            ? msg('"{lesson}" needs a fresh sandbox.', { lesson: title })
+            : cluster
+              ? msg('"{lesson}" needs a fresh sandbox for its cluster.', { lesson: title })
+              : msg('Your sandbox runs another lesson\'s cluster, and "{lesson}" needs one without it.', {
+                    lesson: title,
+                }),
+        msg("A fresh sandbox replaces the one that is still running."),
     );

@@ -1,4 +1,6 @@
 /** Which VM a lesson needs, and what the student is asked when the running one is not it. */
+import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import { kindOf } from "../../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../../course/format/lesson";
 import type { MachineNeeds } from "../../../course/format/lesson-address";
@@ -26,24 +28,39 @@ export const freshQuestion = (
     has: MachineNeeds,
     { onServer = false, isSaved = false } = {},
 ): Asked => ({
-    title: "Start a fresh machine?",
-    text: `${whyFresh(lesson, has, onServer)} ${
-        isSaved
-            ? "The lesson that you leave is saved for your return, with its containers and images."
-            : "The containers and images that you made are lost; files and progress are kept."
-    }`,
-    yes: "Start a fresh machine",
-    no: "Stay here",
+    title: t("Start a fresh machine?"),
+    text: translate(
+        sentences(
+            whyFresh(lesson, has, onServer),
+            isSaved
+                ? msg("The lesson that you leave is saved for your return, with its containers and images.")
+                : msg("The containers and images that you made are lost; files and progress are kept."),
+        ),
+    ),
+    yes: t("Start a fresh machine"),
+    no: t("Stay here"),
 });
 
-function whyFresh({ title, cluster, requires: { memory } }: Lesson, has: MachineNeeds, onServer: boolean): string {
-    if (cluster && onServer) return `"${title}" gets a cluster of its own.`;
+function whyFresh(
+    { title, cluster, requires: { memory } }: Lesson,
+    has: MachineNeeds,
+    onServer: boolean,
+): Translatable {
+    if (cluster && onServer) return msg('"{lesson}" gets a cluster of its own.', { lesson: title });
     if (cluster)
-        return [`"${title}" gets a cluster of its own.`, clusterWords(kindOf(cluster), memory), memoryWarning(memory)]
-            .filter(sentence => sentence !== undefined)
-            .join(" ");
-    if (has.realImages) return `This machine uses real images from the mirror, and "${title}" needs the catalogue's.`;
+        return sentences(
+            msg('"{lesson}" gets a cluster of its own.', { lesson: title }),
+            clusterWords(kindOf(cluster), memory),
+            memoryWarning(memory),
+        );
+    if (has.realImages)
+        return msg('This machine uses real images from the mirror, and "{lesson}" needs the catalogue\'s.', {
+            lesson: title,
+        });
     return has.cluster
-        ? `This machine runs a cluster, and "${title}" needs one without it.`
-        : `"${title}" needs a machine with ${memory} MB of memory, more than this one has.`;
+        ? msg('This machine runs a cluster, and "{lesson}" needs one without it.', { lesson: title })
+        : msg('"{lesson}" needs a machine with {memory} MB of memory, more than this one has.', {
+              lesson: title,
+              memory,
+          });
 }

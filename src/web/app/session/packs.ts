@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { abortable, delay, limited } from "../../../shared/async/abort";
 import { deferred } from "../../../shared/async/deferred";
 import { DrydockError } from "../../../shared/errors";
-import { aboutTime } from "../../../shared/text/estimate";
+import { estimate } from "../../../shared/text/estimate";
 import {
     checkpointPack,
     IMAGE_PACK,
@@ -12,6 +12,8 @@ import {
     type PackStatus,
 } from "../../../shared/domain/pack-status";
 import { Store, type Readable } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import type { Bundle } from "../../../sandbox/internet/internet";
 import {
     holdsImage,
@@ -35,7 +37,7 @@ const PATIENCE = 270_000;
 /** What is followed, with the words for it. */
 type Subject = UnbuiltPack & Pick<AwaitedPack, "title" | "holdsVm">;
 
-const IMAGE: Subject = { name: IMAGE_PACK, summary: "", repositories: [], title: "the VM image", holdsVm: true };
+const IMAGE: Subject = { name: IMAGE_PACK, summary: "", repositories: [], title: msg("the VM image"), holdsVm: true };
 
 const subjectOf = (pack: UnbuiltPack): Subject => ({
     ...pack,
@@ -46,8 +48,8 @@ const subjectOf = (pack: UnbuiltPack): Subject => ({
 function largeCheckpointOf(lesson: Lesson): Subject | undefined {
     const kind = LARGE_KINDS.find(one => checkpointStem(lesson) === `cluster-${one}`);
     if (!kind) return undefined;
-    const title = `the ${CLUSTERS[kind].title} cluster`;
-    return { name: checkpointPack(kind), summary: title, repositories: [], title, holdsVm: true };
+    const title = msg("the {kind} cluster", { kind: CLUSTERS[kind].title });
+    return { name: checkpointPack(kind), summary: inEnglish(title), repositories: [], title, holdsVm: true };
 }
 
 const needsConfirmation = (status: PackStatus | undefined): status is PackStatus & { state: "idle" | "failed" } =>
@@ -85,8 +87,8 @@ export class PagePacks {
             late: () =>
                 new DrydockError(
                     "pack.slow",
-                    `The server is still building the pack ${pack.name}.`,
-                    "Run the command again when the bar at the top of the page is gone.",
+                    msg("The server is still building the pack {pack}.", { pack: pack.name }),
+                    msg("Run the command again when the bar at the top of the page is gone."),
                 ),
         });
 
@@ -139,8 +141,13 @@ export class PagePacks {
         if (needsConfirmation(status))
             throw new DrydockError(
                 "pack.not-built",
-                `"${lesson.title}" needs ${largeCheckpointOf(lesson)!.title}, which the server has not built yet.`,
-                `Download other lessons or parts, or open this lesson and have it built, which takes ${aboutTime(status.seconds ?? 0)}.`,
+                msg('"{lesson}" needs {cluster}, which the server has not built yet.', {
+                    lesson: lesson.title,
+                    cluster: largeCheckpointOf(lesson)!.title,
+                }),
+                msg("Download other lessons or parts, or open this lesson and have it built, which takes {time}.", {
+                    time: estimate(status.seconds ?? 0),
+                }),
             );
         const lacks = status !== undefined && status.state !== "built";
         await Promise.all([this.forLesson(lesson), lacks && this.#follow(largeCheckpointOf(lesson)!)]);
@@ -185,10 +192,17 @@ export class PagePacks {
             if (status.state === "failed")
                 throw new DrydockError(
                     "pack.failed",
-                    `The server could not build ${pack.holdsVm ? pack.title : `the pack ${pack.name}`}: ${status.cause}`,
-                    "Tell whoever hosts Drydock; the server's terminal has the details. The next request tries again.",
+                    pack.holdsVm
+                        ? msg("The server could not build {pack}: {cause}", { pack: pack.title, cause: status.cause })
+                        : msg("The server could not build the pack {pack}: {cause}", {
+                              pack: pack.name,
+                              cause: status.cause,
+                          }),
+                    msg(
+                        "Tell whoever hosts Drydock; the server's terminal has the details. The next request tries again.",
+                    ),
                 );
-            const progress = status.state === "building" ? status.progress : "Waiting for another build";
+            const progress = status.state === "building" ? status.progress : msg("Waiting for another build");
             this.#show({ ...pack, state: "building", progress, seconds: status.seconds });
             await delay(POLL, signal);
             // idle: the server was restarted, and has forgotten the request
@@ -198,14 +212,17 @@ export class PagePacks {
 
     /** Never rejects: nothing works without the image, so the page waits through a failure and a restart of the server. */
     async #followImage(): Promise<void> {
-        const away: PackStatus = { state: "building", progress: "The server is not responding. Is it still running?" };
+        const away = {
+            state: "building",
+            progress: msg("The server is not responding. Is it still running?"),
+        } as const;
         for (let method: "GET" | "POST" = "GET"; ;) {
-            const status: PackStatus = await this.#status(IMAGE, method).catch(() => away);
+            const status: PackStatus | typeof away = await this.#status(IMAGE, method).catch(() => away);
             if (status.state === "built") return;
             const chosen: boolean = await this.#showAndWait(undefined, build =>
                 status.state === "failed"
                     ? { ...IMAGE, ...status, build }
-                    : { ...IMAGE, progress: "Starting", ...status, state: "building" },
+                    : { ...IMAGE, progress: msg("Starting"), ...status, state: "building" },
             );
             method = chosen ? "POST" : "GET";
         }
@@ -235,8 +252,8 @@ export class PagePacks {
         } catch (thrown) {
             throw new DrydockError(
                 "internet.unreachable",
-                `The server did not respond while the page waited for the pack ${pack.name}.`,
-                "Check that Drydock's server is still running, then try again.",
+                msg("The server did not respond while the page waited for the pack {pack}.", { pack: pack.name }),
+                msg("Check that Drydock's server is still running, then try again."),
                 { cause: thrown },
             );
         }

@@ -16,6 +16,7 @@ import { usesFrozenOf } from "../../../course/format/lesson-address";
 import type { Config } from "../startup/config";
 import { explainBundle } from "../offline/not-downloaded";
 import { escapePlus } from "../../../shared/domain/plus-in-paths";
+import { msg } from "../../../shared/i18n/message";
 import type { HeldFiles } from "../prefetch/held-files";
 import type { MirrorConsent } from "../../../sandbox/internet/mirror/consent";
 
@@ -87,6 +88,6 @@ async function hubStorage(
 
 const pushesNotKept = new DrydockError(
     "hub.not-kept",
-    "Images that you push are lost when you close this page, because the browser does not let it store anything.",
-    "Leave private browsing, or allow this site to store data, then reload the page.",
+    msg("Images that you push are lost when you close this page, because the browser does not let it store anything."),
+    msg("Leave private browsing, or allow this site to store data, then reload the page."),
 );

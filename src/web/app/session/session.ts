@@ -8,6 +8,7 @@ import { deferred, type Deferred } from "../../../shared/async/deferred";
 import { asDrydockError, DrydockError, isAbort } from "../../../shared/errors";
 import { Lifetime, type Stop } from "../../../shared/async/lifetime";
 import { Signal, Store } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import { ClusterWatch } from "../../../sandbox/cluster-state/cluster-watch";
 import { clockSetterFor } from "../../../machine/guest/clock";
 import type { ClusterShape } from "../../../machine/guest/cluster-access/cluster-ports";
@@ -398,8 +399,8 @@ export class Session implements Sandbox {
         const error = asDrydockError(
             thrown,
             "session.failed",
-            "The machine could not be started.",
-            "Restart it. If that does not help, reload the page.",
+            msg("The machine could not be started."),
+            msg("Restart it. If that does not help, reload the page."),
         );
         this.#renew(error);
         this.#guest.reject(error);
@@ -426,15 +427,17 @@ export class Session implements Sandbox {
 const engineEnded = () =>
     new DrydockError(
         "docker.ended",
-        "The Docker engine has exited. It is starting again.",
-        "Wait until the status line says that it is ready. Containers that were running have stopped: `docker ps -a` lists them, and `docker start` with a name starts one again.",
+        msg("The Docker engine has exited. It is starting again."),
+        msg(
+            "Wait until the status line says that it is ready. Containers that were running have stopped: `docker ps -a` lists them, and `docker start` with a name starts one again.",
+        ),
     );
 
 const engineStaysAway = (cause: unknown) =>
     new DrydockError(
         "docker.stays-away",
-        "The Docker engine has exited and will not restart.",
-        "Save what you need from the terminal, then restart the machine. Files in the editor are kept.",
+        msg("The Docker engine has exited and will not restart."),
+        msg("Save what you need from the terminal, then restart the machine. Files in the editor are kept."),
         { cause },
     );
 

@@ -1,5 +1,6 @@
 /** What happens in a tab before it hands its lesson to another one. */
-import { DrydockError } from "../../../shared/errors";
+import { DrydockError, textOf } from "../../../shared/errors";
+import { list, msg } from "../../../shared/i18n/message";
 import type { Engine } from "../../../course/runner/runner";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { Editor } from "../../ui/editor/editor.svelte";
@@ -24,15 +25,15 @@ export async function handOver(
     if (unsaved.length > 0)
         throw new DrydockError(
             "lesson.unsaved",
-            `The other tab could not save your last changes to ${unsaved.join(", ")}.`,
-            "Go to that tab and save them there.",
+            msg("The other tab could not save your last changes to {files}.", { files: list(unsaved, "commas") }),
+            msg("Go to that tab and save them there."),
         );
     const { state } = workspace.saved;
     if (state.kind === "failed")
         throw new DrydockError(
             "lesson.unsaved",
-            `The other tab could not save its files: ${state.error.message}`,
-            state.error.advice,
+            msg("The other tab could not save its files: {reason}", { reason: textOf(state.error) }),
+            state.error.texts.advice,
             { cause: state.error },
         );
 }
@@ -50,7 +51,7 @@ export async function handOverVm(
     if (keeper.unsaved.some(id => isShown || id === lesson))
         throw new DrydockError(
             "lesson.unsaved",
-            "The other tab could not save its containers and images.",
-            "Go to that tab and save a checkpoint there.",
+            msg("The other tab could not save its containers and images."),
+            msg("Go to that tab and save a checkpoint there."),
         );
 }

@@ -7,6 +7,7 @@ import { DrydockError } from "../../../shared/errors";
 import { openClaim } from "../../../shared/storage/claim/open-claim";
 import type { LessonClaim } from "../../../shared/storage/claim/lesson-claim";
 import type { ClaimStore } from "../../../shared/storage/stores";
+import { msg } from "../../../shared/i18n/message";
 import OpenElsewhere from "../../ui/status/OpenElsewhere.svelte";
 import { noteOpen } from "./tab";
 
@@ -66,8 +67,8 @@ export class LessonTabs {
             claim.close();
             throw new DrydockError(
                 "lesson.elsewhere",
-                "This lesson is open in another tab.",
-                "Go to that tab, or close it and choose the lesson here again.",
+                msg("This lesson is open in another tab."),
+                msg("Go to that tab, or close it and choose the lesson here again."),
             );
         }
         this.#keep(id, claim);

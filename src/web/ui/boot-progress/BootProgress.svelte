@@ -1,6 +1,7 @@
 <script lang="ts">
     import Check from "@lucide/svelte/icons/check";
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import { getVmWait } from "../packs/context";
     import { bootLines, buildLines } from "./boot-words";
@@ -17,18 +18,20 @@
 
 <div class="boot">
     {#if state.kind === "failed"}
-        <p>The machine is not running.</p>
+        <p>{t("The machine is not running.")}</p>
     {:else if !wait && lines.length === 0}
-        <p>Opening a shell.</p>
+        <p>{t("Opening a shell.")}</p>
     {:else}
         <p>
             {wait
-                ? `The VM starts when the server has built ${wait.title}.`
-                : `A computer with Docker is starting ${native ? "on the server" : "in this page"}.`} You can already read
-            the lesson and edit files.
+                ? t("The VM starts when the server has built {pack}.", { pack: wait.title })
+                : native
+                  ? t("A computer with Docker is starting on the server.")
+                  : t("A computer with Docker is starting in this page.")}
+            {t("You can already read the lesson and edit files.")}
         </p>
         <ol>
-            {#each lines as line (line.words)}
+            {#each lines as line, index (index)}
                 <li class={line.state}>
                     <span class="mark" aria-hidden="true">
                         {#if line.state === "done"}<Check size={14} />{:else if line.state === "now"}<ArrowRight
@@ -38,7 +41,7 @@
                     <span>{line.words}</span>
                     {#if line.detail}<span class="detail">{line.detail}</span>{/if}
                     <span class="visually-hidden"
-                        >{line.state === "done" ? "(done)" : line.state === "now" ? "(now)" : ""}</span
+                        >{line.state === "done" ? t("(done)") : line.state === "now" ? t("(now)") : ""}</span
                     >
                 </li>
             {/each}
@@ -46,9 +49,9 @@
     {/if}
     {#if queued.length > 0}
         <div class="queued">
-            <p>These commands will run as soon as the machine is ready:</p>
+            <p>{t("These commands will run as soon as the machine is ready:")}</p>
             {#each queued as command, index (index)}<code>{command}</code>{/each}
-            <button class="button quiet" onclick={onforget}>Cancel</button>
+            <button class="button quiet" onclick={onforget}>{t("Cancel")}</button>
         </div>
     {/if}
 </div>

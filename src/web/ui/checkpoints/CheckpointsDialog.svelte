@@ -4,6 +4,8 @@
     import FolderOpen from "@lucide/svelte/icons/folder-open";
     import Pencil from "@lucide/svelte/icons/pencil";
     import Trash from "@lucide/svelte/icons/trash-2";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import { textWithAdviceOf } from "../../../shared/errors";
     import DialogFrame from "../common/DialogFrame.svelte";
     import { size } from "../common/format";
     import { getWorkbench } from "../context";
@@ -16,8 +18,13 @@
     const taken = $derived.by(() => {
         if (!view.space) return "";
         const { machines, site } = view.space;
-        const rest = site ? ` of the ${size(site.used)} that this site stores. ${size(site.free)} are free.` : ".";
-        return `Checkpoints take ${size(machines)}${rest}`;
+        return site
+            ? t("Checkpoints take {size} of the {used} that this site stores. {free} are free.", {
+                  size: size(machines),
+                  used: size(site.used),
+                  free: size(site.free),
+              })
+            : t("Checkpoints take {size}.", { size: size(machines) });
     });
     const ready = $derived(workbench.machine.state.kind === "ready");
     let name = $state("");
@@ -53,29 +60,30 @@
         if (!open) view.close();
     }}
 >
-    <DialogFrame title="Checkpoints" width={700}>
+    <DialogFrame title={t("Checkpoints")} width={700}>
         <div class="dialog-body">
             <Dialog.Description>
-                A checkpoint has everything as it was: containers, images, files, terminals and progress. Drydock saves
-                one at the start of each step and while you work. Those that you name stay until you remove them.
+                {t(
+                    "A checkpoint has everything as it was: containers, images, files, terminals and progress. Drydock saves one at the start of each step and while you work. Those that you name stay until you remove them.",
+                )}
             </Dialog.Description>
             <form class="new" onsubmit={keep}>
                 <input
                     bind:value={name}
-                    aria-label="Name"
-                    placeholder="Name, such as “before the experiment”"
+                    aria-label={t("Name")}
+                    placeholder={t("Name, such as “before the experiment”")}
                     maxlength="80"
                     autocomplete="off"
                 />
                 <button class="button primary" disabled={!ready || view.doing !== undefined || name.trim() === ""}
-                    >Save checkpoint</button
+                    >{t("Save checkpoint")}</button
                 >
             </form>
             {#if view.list?.length === 0 && view.setAside.length === 0}
                 <p class="none">
                     {view.state.kind === "failed"
-                        ? `${view.state.error.message} ${view.state.error.advice}`
-                        : "There is none yet. The first one is saved automatically, soon after your first command."}
+                        ? translate(textWithAdviceOf(view.state.error))
+                        : t("There is none yet. The first one is saved automatically, soon after your first command.")}
                 </p>
             {/if}
             <ul>
@@ -87,7 +95,7 @@
                             <form class="what" onsubmit={event => rename(event, machine.id)}>
                                 <input
                                     bind:value={newName}
-                                    aria-label="New name"
+                                    aria-label={t("New name")}
                                     maxlength="80"
                                     autocomplete="off"
                                     onkeydown={event => {
@@ -97,7 +105,7 @@
                                     }}
                                     {@attach take}
                                 />
-                                <button class="button">Save</button>
+                                <button class="button">{t("Save")}</button>
                             </form>
                         {:else}
                             <div class="what">
@@ -105,37 +113,39 @@
                                 <small
                                     >{moment(machine.at)} · {size(
                                         machine.bytes,
-                                    )}{#if lesson}{" · "}{lesson}{/if}{#if machine.older}{" · files and progress only: this site does not have its VM image"}{/if}</small
+                                    )}{#if lesson}{" · "}{lesson}{/if}{#if machine.older}{" · "}{t(
+                                            "files and progress only: this site does not have its VM image",
+                                        )}{/if}</small
                                 >
                             </div>
                         {/if}
                         <div class="tools">
                             <button
                                 class="button"
-                                aria-label="Go back to {title}"
+                                aria-label={t("Go back to {title}", { title })}
                                 disabled={view.doing !== undefined}
-                                onclick={() => view.goBack(machine, title)}>Go back</button
+                                onclick={() => view.goBack(machine, title)}>{t("Go back")}</button
                             >
                             <button
                                 class="icon-button"
-                                aria-label="Name {title}"
-                                title="Name it to keep it"
+                                aria-label={t("Name {title}", { title })}
+                                title={t("Name it to keep it")}
                                 onclick={() => {
                                     renamed = machine.id;
-                                    newName = machine.name ?? "";
+                                    newName = machine.name ? title : "";
                                 }}><Pencil size={15} /></button
                             >
                             <button
                                 class="icon-button"
-                                aria-label="Save {title} as a file"
-                                title="Save as a file, for another computer"
+                                aria-label={t("Save {title} as a file", { title })}
+                                title={t("Save as a file, for another computer")}
                                 disabled={view.doing !== undefined}
                                 onclick={() => view.export(machine, fileName(machine))}><Download size={15} /></button
                             >
                             <button
                                 class="icon-button"
-                                aria-label="Remove {title}"
-                                title="Remove"
+                                aria-label={t("Remove {title}", { title })}
+                                title={t("Remove")}
                                 disabled={view.doing !== undefined}
                                 onclick={() => view.remove(machine, title)}><Trash size={15} /></button
                             >
@@ -144,16 +154,16 @@
                 {/each}
                 {#each view.setAside as checkpoint (checkpoint.id)}
                     {@const title =
-                        checkpoint.why === "newer" ? "Saved by a newer version of Drydock" : "Damaged checkpoint"}
+                        checkpoint.why === "newer" ? t("Saved by a newer version of Drydock") : t("Damaged checkpoint")}
                     <li>
                         <div class="what">
                             <strong>{title}</strong>
-                            <small>{size(checkpoint.bytes)} · set aside: it cannot be restored here</small>
+                            <small>{size(checkpoint.bytes)} · {t("set aside: it cannot be restored here")}</small>
                         </div>
                         <button
                             class="icon-button"
-                            aria-label="Remove {title}"
-                            title="Remove"
+                            aria-label={t("Remove {title}", { title })}
+                            title={t("Remove")}
                             disabled={view.doing !== undefined}
                             onclick={() => view.remove(checkpoint, title)}><Trash size={15} /></button
                         >
@@ -169,7 +179,7 @@
                 bind:this={chooser}
                 type="file"
                 hidden
-                aria-label="Checkpoint file"
+                aria-label={t("Checkpoint file")}
                 accept=".drydock-machine"
                 onchange={() => {
                     const [file] = chooser?.files ?? [];
@@ -178,11 +188,11 @@
                 }}
             />
             <button class="button" disabled={view.doing !== undefined} onclick={() => chooser?.click()}
-                ><FolderOpen size={15} aria-hidden="true" /> Open a file</button
+                ><FolderOpen size={15} aria-hidden="true" /> {t("Open a file")}</button
             >
             {#if view.list?.length}
                 <button class="button danger" disabled={view.doing !== undefined} onclick={() => void view.removeAll()}
-                    >Remove all</button
+                    >{t("Remove all")}</button
                 >
             {/if}
         </div>

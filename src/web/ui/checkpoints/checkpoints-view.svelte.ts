@@ -1,8 +1,8 @@
-import { isAbort, messageOf } from "../../../shared/errors";
-import { spoken } from "../../../course/checks/outcome";
+import { isAbort, textOf } from "../../../shared/errors";
+import { list, msg, sentences, type Message } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import type { SetAsidePoint } from "../../../machine/checkpoints";
 import { explain } from "../common/explain";
-import { plural } from "../common/format";
 import type { Notices } from "../common/notices.svelte";
 import type { Question } from "../common/question.svelte";
 import { saveBlob } from "../common/save-file";
@@ -23,7 +23,7 @@ export class KeptView {
     #setAside = $state.raw<readonly SetAsidePoint[]>([]);
     #space = $state.raw<StorageSpace>();
     /** What is being done, as the student reads it. */
-    #doing = $state<string>();
+    #doing = $state.raw<Message>();
     readonly #state: Watched<KeepState>;
 
     constructor(
@@ -56,12 +56,12 @@ export class KeptView {
     }
 
     get doing(): string | undefined {
-        return this.#doing;
+        return this.#doing && translate(this.#doing);
     }
 
     async open(): Promise<void> {
         this.#shown = true;
-        await this.#do("Reading");
+        await this.#do(msg("Reading"));
     }
 
     close(): void {
@@ -69,45 +69,48 @@ export class KeptView {
     }
 
     keep(name: string): Promise<boolean> {
-        return this.#do("Saving a checkpoint", () => this.kept.keep(name));
+        return this.#do(msg("Saving a checkpoint"), () => this.kept.keep(name));
     }
 
     name(id: string, name: string): Promise<boolean> {
-        return this.#do("Renaming", () => this.kept.name(id, name));
+        return this.#do(msg("Renaming"), () => this.kept.name(id, name));
     }
 
     async remove(checkpoint: KeptMachine | SetAsidePoint, title: string): Promise<void> {
-        await this.#removeIfSure(`Remove "${title}"?`, [checkpoint]);
+        await this.#removeIfSure(t('Remove "{title}"?', { title }), [checkpoint]);
     }
 
     async removeAll(): Promise<void> {
-        await this.#removeIfSure("Remove all checkpoints?", [...(this.#list ?? []), ...this.#setAside]);
+        await this.#removeIfSure(t("Remove all checkpoints?"), [...(this.#list ?? []), ...this.#setAside]);
     }
 
-    async #removeIfSure(title: string, list: readonly { id: string }[]): Promise<void> {
-        const them = list.length === 1 ? "it" : "them";
+    async #removeIfSure(title: string, checkpoints: readonly { id: string }[]): Promise<void> {
+        const count = checkpoints.length;
         this.#shown = false;
         const sure = await this.question.ask({
             title,
-            text: `${plural(list.length, "checkpoint")} will be removed. The machine keeps running, and your files and progress stay. A lesson that you have left needs its latest checkpoint to return with its containers.`,
-            yes: `Remove ${them}`,
-            no: `Keep ${them}`,
+            text: t(
+                "{count, plural, one {# checkpoint} other {# checkpoints}} will be removed. The machine keeps running, and your files and progress stay. A lesson that you have left needs its latest checkpoint to return with its containers.",
+                { count },
+            ),
+            yes: t("{count, plural, one {Remove it} other {Remove them}}", { count }),
+            no: t("{count, plural, one {Keep it} other {Keep them}}", { count }),
             danger: true,
         });
         this.#shown = true;
         if (sure)
-            await this.#do("Removing", async () => {
-                for (const { id } of list) await this.kept.remove(id);
+            await this.#do(msg("Removing"), async () => {
+                for (const { id } of checkpoints) await this.kept.remove(id);
             });
     }
 
     /** `name`: of the file, without its ending. */
     async export({ id }: KeptMachine, name: string): Promise<void> {
-        await this.#do("Packing", async () => saveBlob(`${name}.drydock-machine`, await this.kept.export(id)));
+        await this.#do(msg("Packing"), async () => saveBlob(`${name}.drydock-machine`, await this.kept.export(id)));
     }
 
     async import(file: Blob): Promise<void> {
-        await this.#do("Reading the file", () => this.kept.import(file));
+        await this.#do(msg("Reading the file"), () => this.kept.import(file));
     }
 
     /** Says what would be lost, and asks. The machine that runs is kept first, so there is a way back. */
@@ -116,10 +119,10 @@ export class KeptView {
         try {
             const difference = await this.kept.difference(machine.id);
             const sure = await this.question.ask({
-                title: `Go back to "${title}"?`,
+                title: t('Go back to "{title}"?', { title }),
                 text: backWords(machine, difference),
-                yes: "Go back",
-                no: "Stay here",
+                yes: t("Go back"),
+                no: t("Stay here"),
             });
             if (sure && (await this.#keepBefore())) await this.kept.goBack(machine.id);
         } catch (thrown) {
@@ -143,16 +146,18 @@ export class KeptView {
         } catch (thrown) {
             if (isAbort(thrown)) return false;
             return this.question.ask({
-                title: "Go back without saving a checkpoint first?",
-                text: `The current state could not be saved: ${messageOf(thrown)} If you go back now, you cannot return to it.`,
-                yes: "Go back anyway",
-                no: "Stay here",
+                title: t("Go back without saving a checkpoint first?"),
+                text: t("The current state could not be saved: {reason} If you go back now, you cannot return to it.", {
+                    reason: textOf(thrown),
+                }),
+                yes: t("Go back anyway"),
+                no: t("Stay here"),
             });
         }
     }
 
     /** Does it and reads the list anew. Resolves to whether it worked; if not, the student has been told. */
-    async #do(what: string, work?: () => Promise<unknown>): Promise<boolean> {
+    async #do(what: Message, work?: () => Promise<unknown>): Promise<boolean> {
         this.#doing = what;
         try {
             await work?.();
@@ -169,19 +174,30 @@ export class KeptView {
 }
 
 export function backWords({ older }: Pick<KeptMachine, "older">, difference: Difference | undefined): string {
-    const after = "The current state is saved as a checkpoint first, so you can return to it.";
-    if (older)
-        return `This site does not have the VM image that it was saved on. You can restore its files and progress, but not its containers and images. ${after}`;
-    if (!difference) return `It belongs to another lesson, which opens with it. ${after}`;
-    const { steps, files } = difference;
-    const lost = [
-        ...(steps.length > 0
-            ? [`the ${steps.length === 1 ? "step" : "steps"} ${spoken(steps.map(title => `"${title}"`))}`]
-            : []),
-        ...(files.length > 0
-            ? [`your changes to ${files.length > 3 ? plural(files.length, "file") : spoken(files)}`]
-            : []),
-        "containers and images made since",
-    ];
-    return `Machine, files and progress will be as they were then, without ${spoken(lost)}. ${after}`;
+    const effect = older
+        ? msg(
+              "This site does not have the VM image that it was saved on. You can restore its files and progress, but not its containers and images.",
+          )
+        : difference
+          ? lossOf(difference)
+          : msg("It belongs to another lesson, which opens with it.");
+    return translate(
+        sentences(effect, msg("The current state is saved as a checkpoint first, so you can return to it.")),
+    );
+}
+
+function lossOf({ steps, files }: Difference): Message {
+    const lost: Message[] = [];
+    if (steps.length > 0)
+        lost.push(
+            msg("{count, plural, one {the step {steps}} other {the steps {steps}}}", {
+                count: steps.length,
+                steps: list(steps.map(title => `"${title}"`)),
+            }),
+        );
+    if (files.length > 3)
+        lost.push(msg("your changes to {count, plural, one {# file} other {# files}}", { count: files.length }));
+    else if (files.length > 0) lost.push(msg("your changes to {files}", { files: list(files) }));
+    lost.push(msg("containers and images made since"));
+    return msg("Machine, files and progress will be as they were then, without {lost}.", { lost: list(lost) });
 }

@@ -11,8 +11,10 @@ export type KeepState =
     | { kind: "resting" | "unsaved" | "keeping"; at: number | undefined }
     | { kind: "failed"; at: number | undefined; error: DrydockError };
 
-/** The name of a checkpoint that the student has gone back from. */
+/** The names that Drydock gives to checkpoints. They are stored in English; `titleOf` translates them. */
 export const BEFORE_GOING_BACK = "Before going back";
+export const NOT_RESTORED = "Could not be restored";
+export const PARTLY_RESTORED = "Not fully restored";
 
 export interface KeptMachine extends KeptPoint {
     /** The site no longer has its base: only files and progress of this one can be used. */

@@ -1,21 +1,31 @@
+import { msg, type Message } from "../../../shared/i18n/message";
+import { locale, t, translate } from "../../../shared/i18n/translate";
 import type { CourseIndex } from "../../../course/format/packaging/packed-course";
 import type { Lesson } from "../../../course/format/lesson";
 import { isPlayground } from "../../../course/format/lesson-address";
-import { playgroundOf } from "../../../course/format/playground/playground";
-import type { KeptMachine } from "./checkpoints";
+import { playgroundOf, shownPlayground } from "../../../course/format/playground/playground";
+import { BEFORE_GOING_BACK, NOT_RESTORED, PARTLY_RESTORED, type KeptMachine } from "./checkpoints";
 
 type IndexedLesson = CourseIndex["parts"][number]["lessons"][number];
 
+const GIVEN_NAMES = new Map<string, Message>([
+    [BEFORE_GOING_BACK, msg("Before going back")],
+    [NOT_RESTORED, msg("Could not be restored")],
+    [PARTLY_RESTORED, msg("Not fully restored")],
+]);
+
 /** What a kept machine is called: as the student named it, else after its step. */
 export function titleOf({ name, reason, lesson, step }: KeptMachine, here: Lesson, course?: CourseIndex): string {
-    if (name) return name;
-    if (isPlayground(lesson)) return "Latest";
+    if (name) return translate(GIVEN_NAMES.get(name) ?? name);
+    if (isPlayground(lesson)) return t("Latest", undefined, "checkpoint");
     const steps = (lesson === here.id ? here : inCourse(lesson, course))?.steps ?? [];
     const number = steps.findIndex(({ id }) => id === step);
     // of another course, or no longer in the lesson
-    if (number < 0) return reason === "step" ? "Start of a step" : "Latest";
-    const place = `step ${number + 1}: ${steps[number]!.title}`;
-    return reason === "step" ? `Start of ${place}` : `Latest, in ${place}`;
+    if (number < 0) return reason === "step" ? t("Start of a step") : t("Latest", undefined, "checkpoint");
+    const { title } = steps[number]!;
+    return reason === "step"
+        ? t("Start of step {number}: {title}", { number: number + 1, title })
+        : t("Latest, in step {number}: {title}", { number: number + 1, title });
 }
 
 /** undefined: the lesson that is open. */
@@ -26,16 +36,16 @@ export function lessonOf(
 ): string | undefined {
     if (lesson === here.id) return undefined;
     const playground = playgroundOf(lesson);
-    if (playground) return playground.title;
+    if (playground) return shownPlayground(playground).title;
     return inCourse(lesson, course)?.title ?? lesson;
 }
 
 const inCourse = (lesson: string, course: CourseIndex | undefined): IndexedLesson | undefined =>
     course && [...course.parts.flatMap(part => part.lessons), ...(course.drills ?? [])].find(({ id }) => id === lesson);
 
-const time = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
-const dayAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
-
 /** Only the time, if it was today. */
 export const moment = (at: number, now = Date.now()): string =>
-    (new Date(at).toDateString() === new Date(now).toDateString() ? time : dayAndTime).format(at);
+    new Intl.DateTimeFormat(locale(), {
+        ...(new Date(at).toDateString() !== new Date(now).toDateString() && { dateStyle: "medium" }),
+        timeStyle: "short",
+    }).format(at);

@@ -1,5 +1,6 @@
 <script lang="ts">
-    import { aboutTime, timeLeft } from "../../../shared/text/estimate";
+    import { estimate, timeLeft } from "../../../shared/text/estimate";
+    import { t, translate } from "../../../shared/i18n/translate";
     import type { AwaitedPack } from "./awaited-pack";
 
     let { packs }: { packs: readonly AwaitedPack[] } = $props();
@@ -9,37 +10,49 @@
 </script>
 
 {#if shown.length > 0}
-    <section class="strip" aria-label="Packs being built">
+    <section class="strip" aria-label={t("Packs being built")}>
         {#each shown as pack (pack.name)}
             <div class="pack {pack.state}">
                 {#if pack.state === "building"}
                     <p role="status">
-                        <strong>The server is building {pack.title}.</strong>
-                        This happens once. {pack.holdsVm
-                            ? "You can read the lesson meanwhile; the VM then starts by itself."
-                            : "Commands that need it wait."}
+                        <strong>{t("The server is building {pack}.", { pack: pack.title })}</strong>
+                        {t("This happens once.")}
+                        {pack.holdsVm
+                            ? t("You can read the lesson meanwhile; the VM then starts by itself.")
+                            : t("Commands that need it wait.")}
                     </p>
                     <p class="progress">
-                        <progress aria-label="Building {pack.title}"></progress>
+                        <progress aria-label={t("Building {pack}", { pack: pack.title })}></progress>
                         {#if pack.seconds !== undefined}<span class="time">{timeLeft(pack.seconds)}</span>{/if}
-                        <span class="step">{pack.progress}</span>
+                        <span class="step">{translate(pack.progress)}</span>
                     </p>
                 {:else if pack.state === "offered"}
                     <p role="status">
-                        <strong>This lesson needs {pack.title}, which the server has not built yet.</strong>
-                        Building it takes {pack.seconds === undefined ? "a long time" : aboutTime(pack.seconds)}, once
-                        for everybody, and continues if you close the page.
+                        <strong
+                            >{t("This lesson needs {pack}, which the server has not built yet.", {
+                                pack: pack.title,
+                            })}</strong
+                        >
+                        {pack.seconds === undefined
+                            ? t(
+                                  "Building it takes a long time, once for everybody, and continues if you close the page.",
+                              )
+                            : t("Building it takes {time}, once for everybody, and continues if you close the page.", {
+                                  time: estimate(pack.seconds),
+                              })}
                     </p>
-                    <button class="button primary" onclick={pack.build}>Build {pack.title}</button>
+                    <button class="button primary" onclick={pack.build}
+                        >{t("Build {pack}", { pack: pack.title })}</button
+                    >
                 {:else}
                     <p role="alert">
-                        <strong>The server could not build {pack.title}.</strong>
+                        <strong>{t("The server could not build {pack}.", { pack: pack.title })}</strong>
                         {pack.cause}
                         <span class="advice"
-                            >The server's terminal says what to do. You can still read the lessons.</span
+                            >{t("The server's terminal says what to do. You can still read the lessons.")}</span
                         >
                     </p>
-                    <button class="button" onclick={pack.build}>Try again</button>
+                    <button class="button" onclick={pack.build}>{t("Try again")}</button>
                 {/if}
             </div>
         {/each}

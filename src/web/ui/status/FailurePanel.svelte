@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t, translate } from "../../../shared/i18n/translate";
     import { chain } from "../common/explain";
     import { getWorkbench } from "../context";
     import { moment } from "../checkpoints/titles";
@@ -15,32 +16,36 @@
     {@const reattach = placement?.onServer ? reattachLabel(state.error) : undefined}
     <div class="failure" role="alert">
         <div class="words">
-            <h2>{state.error.message}</h2>
+            <h2>{translate(state.error.texts.message)}</h2>
             <p>
-                {state.error.advice}
-                {#if kept !== undefined}You can restore the checkpoint saved at {moment(kept)}. A fresh machine has your
-                    files, but not your containers and images.{:else if !reattach}A restart keeps your files. Containers
-                    and images that you built are lost.{/if}
+                {translate(state.error.texts.advice)}
+                {#if kept !== undefined}{t(
+                        "You can restore the checkpoint saved at {time}. A fresh machine has your files, but not your containers and images.",
+                        { time: moment(kept) },
+                    )}{:else if !reattach}{t(
+                        "A restart keeps your files. Containers and images that you built are lost.",
+                    )}{/if}
             </p>
             <details>
-                <summary>Details</summary>
+                <summary>{t("Details")}</summary>
                 <ol>
                     {#each chain(state.error) as line, index (index)}<li>{line}</li>{/each}
                 </ol>
             </details>
         </div>
         {#if kept !== undefined}
-            <button class="button primary" onclick={() => workbench.kept?.goOn()}>Restore last checkpoint</button>
+            <button class="button primary" onclick={() => workbench.kept?.goOn()}>{t("Restore last checkpoint")}</button
+            >
         {/if}
         {#if reattach}
             <button class="button primary" onclick={() => placement?.reattach()}>{reattach}</button>
         {:else}
             <button class="button" class:primary={kept === undefined} onclick={() => workbench.restartMachine()}
-                >{kept !== undefined ? "Start a fresh machine" : "Restart the machine"}</button
+                >{kept !== undefined ? t("Start a fresh machine") : t("Restart the machine")}</button
             >
         {/if}
         {#if placement?.onServer}
-            <button class="button" onclick={() => placement.fallBack()}>Run in this tab</button>
+            <button class="button" onclick={() => placement.fallBack()}>{t("Run in this tab")}</button>
         {/if}
     </div>
 {/if}

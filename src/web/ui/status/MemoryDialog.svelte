@@ -1,5 +1,6 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
+    import { t } from "../../../shared/i18n/translate";
     import { MOST_MEMORY } from "../../../machine/errors";
     import { getWorkbench } from "../context";
 
@@ -26,28 +27,30 @@
         <Dialog.Overlay class="dialog-backdrop" />
         <Dialog.Content class="dialog" preventScroll={false}>
             <div class="dialog-head">
-                <Dialog.Title level={2} class="dialog-title">The machine's memory</Dialog.Title>
+                <Dialog.Title level={2} class="dialog-title">{t("The machine's memory")}</Dialog.Title>
             </div>
             <div class="dialog-body">
                 <Dialog.Description
-                    >Another size takes a fresh machine, which has none of your containers, images and volumes. {workbench.keptOnRestart}
-                    A machine with more than 512 MB takes longer to start, and the tab needs up to twice its memory.</Dialog.Description
+                    >{t("Another size takes a fresh machine, which has none of your containers, images and volumes.")}
+                    {workbench.keptOnRestart}
+                    {t(
+                        "A machine with more than 512 MB takes longer to start, and the tab needs up to twice its memory.",
+                    )}</Dialog.Description
                 >
                 <fieldset>
-                    <legend class="visually-hidden">Memory</legend>
+                    <legend class="visually-hidden">{t("Memory")}</legend>
                     {#each sizes as { megabytes, label }, index (megabytes)}
                         <label
-                            ><input type="radio" name="memory" value={megabytes} bind:group={chosen} />{label}{index ===
-                            now
-                                ? " (now)"
-                                : ""}</label
+                            ><input type="radio" name="memory" value={megabytes} bind:group={chosen} />{index === now
+                                ? t("{size} (now)", { size: label })
+                                : label}</label
                         >
                     {/each}
                 </fieldset>
             </div>
             <div class="dialog-foot">
-                <Dialog.Close class="button">Cancel</Dialog.Close>
-                <button class="button danger" onclick={restart}>Restart</button>
+                <Dialog.Close class="button">{t("Cancel")}</Dialog.Close>
+                <button class="button danger" onclick={restart}>{t("Restart")}</button>
             </div>
         </Dialog.Content>
     </Dialog.Portal>

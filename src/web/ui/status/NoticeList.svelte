@@ -1,5 +1,6 @@
 <script lang="ts">
     import X from "@lucide/svelte/icons/x";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
 
     const { notices, settings } = getWorkbench();
@@ -29,7 +30,14 @@
 
 <svelte:window onkeydown={uncover} />
 
-<div class="notices" role="log" aria-live="polite" aria-label="Messages" bind:this={list} bind:offsetHeight={height}>
+<div
+    class="notices"
+    role="log"
+    aria-live="polite"
+    aria-label={t("Messages")}
+    bind:this={list}
+    bind:offsetHeight={height}
+>
     {#each notices.list as notice (notice.id)}
         <div class="notice {notice.tone}">
             <div class="words">
@@ -46,7 +54,7 @@
                     }}>{label}</button
                 >
             {/if}
-            <button class="icon-button" aria-label="Dismiss" onclick={() => notices.dismiss(notice.id)}
+            <button class="icon-button" aria-label={t("Dismiss")} onclick={() => notices.dismiss(notice.id)}
                 ><X size={14} /></button
             >
         </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
     import { untrack } from "svelte";
     import type { Readable } from "../../../shared/state/store";
+    import { t } from "../../../shared/i18n/translate";
     import { Watched } from "../common/watched.svelte";
     import InsteadOfLesson from "./InsteadOfLesson.svelte";
 
@@ -23,25 +24,40 @@
     const taking = $derived(state.kind === "taking" || state.kind === "here");
 </script>
 
-<svelte:head><title>{lesson} (open in another tab) · Drydock</title></svelte:head>
+<svelte:head><title>{t("{lesson} (open in another tab)", { lesson })} · Drydock</title></svelte:head>
 
-<InsteadOfLesson title={moved ? "You moved this lesson to another tab" : "This lesson is open in another tab"}>
+<InsteadOfLesson title={moved ? t("You moved this lesson to another tab") : t("This lesson is open in another tab")}>
     <p class="lesson">{lesson}</p>
     <p>
         {#if moved}
-            Your work was saved and moved there. {#if !onServer}The machine in this tab is shut down.{/if}
+            {t("Your work was saved and moved there.")}
+            {#if !onServer}{t("The machine in this tab is shut down.")}{/if}
         {:else}
-            A lesson works in one tab at a time, so that two tabs cannot overwrite each other's files.
+            {t("A lesson works in one tab at a time, so that two tabs cannot overwrite each other's files.")}
         {/if}
     </p>
     <p>
-        {moved ? "You can take the lesson back" : "You can use it here instead"}: the other tab saves your files and
-        progress{#if onServer}. Your sandbox on the server keeps its containers and images, but commands running in the
-            other tab may stop.{:else}
-            and a checkpoint, then shuts down its machine. Your containers, images and terminals resume here.{/if}
+        {#if onServer}
+            {moved
+                ? t("You can take the lesson back: the other tab saves your files and progress.")
+                : t("You can use it here instead: the other tab saves your files and progress.")}
+            {t(
+                "Your sandbox on the server keeps its containers and images, but commands running in the other tab may stop.",
+            )}
+        {:else}
+            {moved
+                ? t(
+                      "You can take the lesson back: the other tab saves your files and progress and a checkpoint, then shuts down its machine.",
+                  )
+                : t(
+                      "You can use it here instead: the other tab saves your files and progress and a checkpoint, then shuts down its machine.",
+                  )}
+            {t("Your containers, images and terminals resume here.")}
+        {/if}
     </p>
     {#if refusal}<p class="refusal" role="alert">
-            {refusal} Go there and save them, or use the lesson here without them.
+            {refusal}
+            {t("Go there and save them, or use the lesson here without them.")}
         </p>{/if}
     <!-- svelte-ignore a11y_autofocus (the page has nothing else to do) -->
     <button
@@ -50,9 +66,9 @@
         aria-disabled={taking}
         onclick={() => void claim.take({ force: refusal !== undefined })}
     >
-        {refusal ? "Use it here anyway" : moved ? "Take it back" : "Use it here"}
+        {refusal ? t("Use it here anyway") : moved ? t("Take it back") : t("Use it here")}
     </button>
-    <p class="progress" role="status">{taking ? "Waiting for the other tab to save your work…" : ""}</p>
+    <p class="progress" role="status">{taking ? t("Waiting for the other tab to save your work…") : ""}</p>
 </InsteadOfLesson>
 
 <style>

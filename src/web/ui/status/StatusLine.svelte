@@ -6,10 +6,14 @@
     import Server from "@lucide/svelte/icons/server";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import { standInWords } from "../../../shared/domain/missing-image";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import { textWithAdviceOf } from "../../../shared/errors";
     import { getClassSlots } from "../class/slots";
     import { ago, elapsed, memory, percent } from "../common/format";
     import { getWorkbench } from "../context";
     import { getVmWait } from "../packs/context";
+    import Rich from "../translation/Rich.svelte";
     import { bootSentence, buildSentence, stallWords } from "../boot-progress/boot-words";
 
     const workbench = getWorkbench();
@@ -39,12 +43,12 @@
     });
 </script>
 
-<footer class="status" aria-label="Status">
+<footer class="status" aria-label={t("Status")}>
     <div
         class="machine {machine.kind}"
         class:waiting={machine.kind === "ready" && !machine.docker}
         class:stalled={stall}
-        title={stall && `${stall.error.message} ${stall.error.advice}`}
+        title={stall && translate(textWithAdviceOf(stall.error))}
     >
         {#if machine.kind === "failed" || stall}<TriangleAlert
                 size={14}
@@ -54,43 +58,51 @@
                 aria-hidden="true"
             />{:else}<CircleDashed size={14} aria-hidden="true" />{/if}
         <span>{stall ? `${stallWords(stall)} · ${elapsed(now - stall.since)}` : sentence}</span>
-        {#if fraction !== undefined}<progress value={fraction} max="1" aria-label="Loaded"></progress>{/if}
-        {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}>Restart</button
+        {#if fraction !== undefined}<progress value={fraction} max="1" aria-label={t("Loaded")}></progress>{/if}
+        {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}
+                >{t("Restart")}</button
             >{/if}
     </div>
     {#if placement}
         {@const Icon = placement.onServer ? Server : AppWindow}
         <button
             class="link place"
-            title="Run the machine {placement.onServer ? 'in this tab' : 'on the server'} instead"
+            title={placement.onServer
+                ? t("Run the machine in this tab instead")
+                : t("Run the machine on the server instead")}
             onclick={() => placement.switch()}
-            ><Icon size={14} aria-hidden="true" />{placement.onServer ? "On the server" : "In this tab"}</button
+            ><Icon size={14} aria-hidden="true" />{placement.onServer ? t("On the server") : t("In this tab")}</button
         >
     {/if}
     {#if native && !placement}
-        <div title="Commands run as root on the server's kernel, without the emulator.">Native guest</div>
+        <div title={t("Commands run as root on the server's kernel, without the emulator.")}>{t("Native guest")}</div>
     {:else if !native && usage && machine.kind === "ready"}
         <div class="usage">
-            <span class="label memory">Memory</span>
-            {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB
+            <span class="label memory">{t("Memory")}</span>
+            {t("{used} of {total} MB", { used: memory(usage.memoryUsed), total: memory(usage.memoryTotal) })}
         </div>
-        <div class="usage"><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
+        <div class="usage">
+            <span class="label">{t("CPU")}</span> <span class="figure">{percent(usage.processor)}</span>
+        </div>
     {/if}
     {#if workbench.machine.warmUp === "running"}
         <div
             class="hint"
-            title="The machine runs common commands in the background, so that yours start faster. It stops as soon as you type."
+            title={t(
+                "The machine runs common commands in the background, so that yours start faster. It stops as soon as you type.",
+            )}
         >
-            Making commands faster
+            {t("Making commands faster")}
         </div>
     {/if}
     {#if standIns.length > 0}
         <button
             class="link quiet stand-ins"
-            title={[...standIns.map(standInWords), "Opens the network panel."].join("\n")}
+            title={[...standIns.map(standInWords), t("Opens the network panel.")].join("\n")}
             onclick={showStandIns}
-            ><Replace size={14} aria-hidden="true" />{#if standIns.length > 1}{standIns.length} stand-ins{:else}{standIns[0]!
-                    .answered} for {standIns[0]!.asked}{/if}</button
+            ><Replace size={14} aria-hidden="true" />{standIns.length > 1
+                ? t("{count, plural, one {# stand-in} other {# stand-ins}}", { count: standIns.length })
+                : t("{answered} for {asked}", { answered: standIns[0]!.answered, asked: standIns[0]!.asked })}</button
         >
     {/if}
     <span class="space"></span>
@@ -100,25 +112,38 @@
             class="link quiet kept"
             class:unsaved={kept.kind === "failed"}
             title={kept.kind === "failed"
-                ? `${kept.error.message} ${kept.error.advice}`
+                ? translate(textWithAdviceOf(kept.error))
                 : kept.kind !== "resting"
-                  ? "A reload now would lose your latest changes to containers and images. Opens the list of checkpoints."
-                  : "After a reload you resume with the same containers, images and terminals. Opens the list of checkpoints."}
+                  ? t(
+                        "A reload now would lose your latest changes to containers and images. Opens the list of checkpoints.",
+                    )
+                  : t(
+                        "After a reload you resume with the same containers, images and terminals. Opens the list of checkpoints.",
+                    )}
             onclick={() => void workbench.kept?.open()}
-            >{#if kept.kind === "failed"}Containers not saved{:else if kept.kind === "keeping"}Saving containers{:else if kept.kind === "unsaved"}Containers
-                have unsaved changes{:else if kept.at !== undefined}Containers saved {ago(now - kept.at)}{/if}</button
+            >{#if kept.kind === "failed"}{t("Containers not saved")}{:else if kept.kind === "keeping"}{t(
+                    "Saving containers",
+                )}{:else if kept.kind === "unsaved"}{t(
+                    "Containers have unsaved changes",
+                )}{:else if kept.at !== undefined}{t("Containers saved {ago}", {
+                    ago: ago(now - kept.at),
+                })}{/if}</button
         >
     {/if}
-    {#if saved.kind === "failed"}<div class="unsaved" title="{saved.error.message} {saved.error.advice}">
-            <TriangleAlert size={14} aria-hidden="true" />Files not saved
+    {#if saved.kind === "failed"}<div class="unsaved" title={translate(textWithAdviceOf(saved.error))}>
+            <TriangleAlert size={14} aria-hidden="true" />{t("Files not saved")}
         </div>
-    {:else if saved.kind === "saving"}<div>Saving files</div>
-    {:else if saved.at !== undefined}<div>Files saved <span class="when">{ago(now - saved.at)}</span></div>{/if}
+    {:else if saved.kind === "saving"}<div>{t("Saving files")}</div>
+    {:else if saved.at !== undefined}<div>
+            <Rich text={msg("Files saved <when>{ago}</when>", { ago: ago(now - saved.at) })}
+                >{#snippet when(text)}<span class="when">{text}</span>{/snippet}</Rich
+            >
+        </div>{/if}
     <div class="visually-hidden" role="status">
         {stall
-            ? `${stall.error.message} ${stall.error.advice}`
+            ? translate(textWithAdviceOf(stall.error))
             : machine.kind === "starting" && !wait
-              ? "The machine is starting."
+              ? t("The machine is starting.")
               : sentence}
     </div>
 </footer>
@@ -126,9 +151,10 @@
 <style>
     .status {
         display: flex;
+        flex-wrap: wrap;
         align-items: center;
-        gap: 18px;
-        height: 26px;
+        gap: 0 18px;
+        min-height: 26px;
         flex: none;
         padding: 0 12px;
         border-top: 1px solid var(--line);
@@ -215,10 +241,7 @@
             display: none;
         }
         .status {
-            flex-wrap: wrap;
             gap: 0 12px;
-            height: auto;
-            min-height: 26px;
         }
         progress {
             width: 60px;

@@ -1,10 +1,16 @@
 /** What the machine and the workspace have to say of themselves, as notices. */
-import type { DrydockError } from "../../../shared/errors";
+import { translateError, type DrydockError } from "../../../shared/errors";
 import type { Stop } from "../../../shared/async/lifetime";
+import { t, translate } from "../../../shared/i18n/translate";
 import { STORAGE_FULL, unknownInstruction } from "../../../machine/errors";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { NoticeAction, Notices } from "../common/notices.svelte";
 import type { Network, Sandbox, SandboxState } from "../sandbox";
+
+function showProblem(notices: Pick<Notices, "problem">, error: DrydockError, ...action: [NoticeAction?]): void {
+    const { message, advice } = translateError(error);
+    notices.problem(message, advice, ...action);
+}
 
 /**
  * Says why a machine started without the snapshot, or without what was kept; once for each machine. `repeat`: what can
@@ -20,12 +26,16 @@ export function tellFallback(
         if (state.kind !== "ready" || !state.fallback || state.fallback === told) return;
         told = state.fallback;
         if (told.code === "vm.memory-differs")
-            notices.say("This machine has more memory than the snapshot, so it booted without it, which takes longer.");
-        else if (told.code.startsWith("point.")) notices.problem(told.message, told.advice, repeat());
+            notices.say(
+                t("This machine has more memory than the snapshot, so it booted without it, which takes longer."),
+            );
+        else if (told.code.startsWith("point.")) showProblem(notices, told, repeat());
         else
             notices.problem(
-                `The machine booted without its snapshot, which takes longer: ${told.message}`,
-                told.advice,
+                t("The machine booted without its snapshot, which takes longer: {reason}", {
+                    reason: told.texts.message,
+                }),
+                translate(told.texts.advice),
             );
     };
     tell(sandbox.state);
@@ -37,7 +47,7 @@ export function tellEngineEnd(sandbox: Pick<Sandbox, "state" | "subscribe">, not
     let told: DrydockError | undefined;
     return sandbox.subscribe(state => {
         const ended = state.kind === "ready" ? state.engineEnded : undefined;
-        if (ended && ended !== told) notices.problem(ended.message, ended.advice);
+        if (ended && ended !== told) showProblem(notices, ended);
         told = ended;
     });
 }
@@ -49,7 +59,7 @@ export function reportFullStorage(
     action: NoticeAction,
 ): Stop {
     return stall.subscribe(stalled => {
-        if (stalled?.error.code === STORAGE_FULL) notices.problem(stalled.error.message, stalled.error.advice, action);
+        if (stalled?.error.code === STORAGE_FULL) showProblem(notices, stalled.error, action);
     });
 }
 
@@ -61,10 +71,7 @@ export function reportUnknownInstructions(
     let last: string | undefined;
     const report = (state: SandboxState) => {
         const instruction = state.kind === "ready" ? state.unknownInstruction : undefined;
-        if (instruction !== undefined && instruction !== last) {
-            const { message, advice } = unknownInstruction(instruction);
-            notices.problem(message, advice);
-        }
+        if (instruction !== undefined && instruction !== last) showProblem(notices, unknownInstruction(instruction));
         last = instruction;
     };
     report(sandbox.state);
@@ -78,7 +85,7 @@ export function reportOutdatedVm(
     restart: () => void,
 ): Stop {
     const stop = outdatedVm?.subscribe(error => {
-        if (error) notices.problem(error.message, error.advice, { label: "Restart", run: restart });
+        if (error) showProblem(notices, error, { label: t("Restart"), run: restart });
     });
     return () => stop?.();
 }
@@ -92,9 +99,11 @@ export function offerMoreMemory(
     const stop = outOfMemory?.listen(() => {
         const run = choose();
         notices.problem(
-            "The machine ran out of memory, so a program was killed.",
-            `Stop the containers that you do not need${run ? ", or give the machine up to 2 GB" : ""}.`,
-            run && { label: "More memory", run },
+            t("The machine ran out of memory, so a program was killed."),
+            run
+                ? t("Stop the containers that you do not need, or give the machine up to 2 GB.")
+                : t("Stop the containers that you do not need."),
+            run && { label: t("More memory"), run },
         );
     });
     return () => stop?.();
@@ -103,7 +112,7 @@ export function offerMoreMemory(
 /** Shows what the workspace could not store. */
 export function tellNotStored(workspace: Pick<Workspace, "notices">, notices: Pick<Notices, "problem">): Stop {
     const tell = (errors: readonly DrydockError[]) => {
-        for (const { message, advice } of errors) notices.problem(message, advice);
+        for (const error of errors) showProblem(notices, error);
     };
     tell(workspace.notices.state);
     return workspace.notices.subscribe(tell);

@@ -5,6 +5,7 @@ import { encodeText } from "../../../../../src/shared/bytes/bytes";
 import { DrydockError } from "../../../../../src/shared/errors";
 import type { PackStatus } from "../../../../../src/shared/domain/pack-status";
 import { Store } from "../../../../../src/shared/state/store";
+import { inEnglish } from "../../../../../src/shared/i18n/translate";
 import { digestOf } from "../../../../../src/sandbox/internet/hub/digest";
 import type { Bundle } from "../../../../../src/sandbox/internet/internet";
 import type { UnbuiltPack } from "../../../../../src/sandbox/internet/packs/unbuilt";
@@ -151,7 +152,9 @@ function open(isImagePending: boolean, statuses: (PackStatus | Error)[]) {
     };
     const packs = new PagePacks(site().bundle, ask, isImagePending);
     packs.awaited.subscribe(list =>
-        shown.push(list.map(one => `${one.name}: ${one.state === "building" ? one.progress : one.state}`).join()),
+        shown.push(
+            list.map(one => `${one.name}: ${one.state === "building" ? inEnglish(one.progress) : one.state}`).join(),
+        ),
     );
     /** Waits for the bar's button. */
     async function button(): Promise<() => void> {
@@ -234,7 +237,9 @@ test("a data system is requested only when the student confirms", async () => {
     expect(await outcome(packs.forLesson({ ...kafka, requires: { ...kafka.requires, images } }))).toBe("built");
     const build = await button();
     await vi.advanceTimersByTimeAsync(5000);
-    expect(packs.awaited.state).toMatchObject([{ title: "the Kafka cluster", state: "offered", seconds: 2_700 }]);
+    expect(packs.awaited.state.map(pack => ({ ...pack, title: inEnglish(pack.title) }))).toMatchObject([
+        { title: "the Kafka cluster", state: "offered", seconds: 2_700 },
+    ]);
     expect(new Set(asked)).toEqual(new Set(["GET packs/kafka-checkpoint"]));
     build();
     await vi.waitFor(() => expect(asked).toContain("POST packs/kafka-checkpoint"));
