@@ -2,6 +2,8 @@
 <script lang="ts">
     import Minus from "@lucide/svelte/icons/minus";
     import Plus from "@lucide/svelte/icons/plus";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
 
     /** Percent of the window. */
@@ -9,17 +11,21 @@
 
     const { settings, panes } = getWorkbench();
     const resizable = $derived([
-        { name: "Lesson", pane: panes.lessonPane },
-        { name: "Terminal", pane: panes.hasUpper && panes.terminalPane },
-        { name: "Side panel", pane: panes.sidePane },
+        { name: msg("Lesson"), pane: panes.lessonPane },
+        { name: msg("Terminal"), pane: panes.hasUpper && panes.terminalPane },
+        { name: msg("Side panel"), pane: panes.sidePane },
     ]);
 </script>
 
 {#snippet size(name: string, change: (by: -1 | 1) => void)}
     <span class="size">
         {name}
-        <button class="button" aria-label="{name}: smaller" onclick={() => change(-1)}><Minus size={13} /></button>
-        <button class="button" aria-label="{name}: larger" onclick={() => change(1)}><Plus size={13} /></button>
+        <button class="button" aria-label={t("{name}: smaller", { name })} onclick={() => change(-1)}
+            ><Minus size={13} /></button
+        >
+        <button class="button" aria-label={t("{name}: larger", { name })} onclick={() => change(1)}
+            ><Plus size={13} /></button
+        >
     </span>
 {/snippet}
 
@@ -29,16 +35,17 @@
         aria-describedby="screen-reader-note"
         checked={settings.screenReader}
         onchange={() => settings.toggleScreenReader()}
-    />Screen reader mode
+    />{t("Screen reader mode")}
 </label>
 <p id="screen-reader-note">
-    Makes the terminal and the editor readable, announces commands, keeps messages until you dismiss them, and turns off
-    the shortcuts / and ?.
+    {t(
+        "Makes the terminal and the editor readable, announces commands, keeps messages until you dismiss them, and turns off the shortcuts / and ?.",
+    )}
 </p>
-<div class="sizes" role="group" aria-label="Sizes">
-    {@render size("Code font", by => settings.changeCodeSize(by))}
-    {#each resizable as { name, pane } (name)}
-        {#if pane}{@render size(name, by => pane.resize(pane.getSize() + by * STEP))}{/if}
+<div class="sizes" role="group" aria-label={t("Sizes")}>
+    {@render size(t("Code font"), by => settings.changeCodeSize(by))}
+    {#each resizable as { name, pane } (name.id)}
+        {#if pane}{@render size(translate(name), by => pane.resize(pane.getSize() + by * STEP))}{/if}
     {/each}
 </div>
 

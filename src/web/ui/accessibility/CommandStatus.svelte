@@ -1,6 +1,8 @@
 <!-- Tells a screen reader, once each, that a terminal's command is taking long and that it has ended. -->
 <script lang="ts">
     import { untrack } from "svelte";
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { translate } from "../../../shared/i18n/translate";
     import { waitsForInput } from "../terminal/held-by";
     import type { TerminalTab } from "../terminal/terminal-tab.svelte";
     import LiveStatus from "./LiveStatus.svelte";
@@ -12,18 +14,22 @@
     let message = $state.raw({ text: "" });
     let announced = untrack(() => tab.lastExit);
 
-    function say(words: string): void {
-        message = { text: untrack(() => (isActive ? words : `${tab.title}: ${words}`)) };
+    function say(words: Message): void {
+        message = { text: untrack(() => (isActive ? translate(words) : `${tab.title}: ${translate(words)}`)) };
     }
 
     $effect(() => {
         const { holder, lastExit } = tab;
         if (lastExit && lastExit !== announced)
-            say(lastExit.code === 0 ? "Command finished." : `Command exited with status ${lastExit.code}.`);
+            say(
+                lastExit.code === 0
+                    ? msg("Command finished.")
+                    : msg("Command exited with status {code}.", { code: lastExit.code }),
+            );
         else message = { text: "" };
         announced = lastExit;
         if (holder === undefined || waitsForInput(holder)) return undefined;
-        const timer = setTimeout(() => say("The command is still running."), LONG_MILLISECONDS);
+        const timer = setTimeout(() => say(msg("The command is still running.")), LONG_MILLISECONDS);
         return () => clearTimeout(timer);
     });
 </script>

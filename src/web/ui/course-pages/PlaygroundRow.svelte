@@ -1,6 +1,6 @@
 <script lang="ts">
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
-    import { t, translate } from "../../../shared/i18n/translate";
+    import { t } from "../../../shared/i18n/translate";
     import { kindOf } from "../../../course/format/cluster-setup/registry";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
     import { publishedPlaygrounds } from "../../../course/format/playground/playground";
@@ -27,7 +27,7 @@
         <ul>
             {#each clusters as { id, title, cluster, requires } (id)}
                 <li>
-                    <a href={addressOf(id)}>{translate(title)}</a>
+                    <a href={addressOf(id)}>{title}</a>
                     {#if cluster}<ClusterNeeds kind={kindOf(cluster)} memory={requires.memory} />{/if}
                 </li>
             {/each}

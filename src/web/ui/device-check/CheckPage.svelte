@@ -3,6 +3,8 @@
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import { onMount } from "svelte";
     import { DrydockError, messageOf } from "../../../shared/errors";
+    import { sentences } from "../../../shared/i18n/message";
+    import { translate } from "../../../shared/i18n/translate";
     import { plural } from "../common/format";
     import type { CourseListState } from "../course-pages/course-list";
     import { lessonsOf } from "../course-pages/way";
@@ -46,7 +48,9 @@
         Lessons run in a virtual machine (VM) inside this tab. The check starts one, measures its speed, and tells you
         which lessons fit. It usually takes less than a minute; keep this tab in front.
     </p>
-    {#each listed.troubles as { message, advice } (message)}<Problem text="{message} {advice}" />{/each}
+    {#each listed.troubles as { message, advice }, index (index)}<Problem
+            text={translate(sentences(message, advice))}
+        />{/each}
     <button class="button primary" disabled={listed.loading} onclick={() => (running ? running.abort() : check())}>
         {running ? "Cancel" : verdict ? "Check again" : "Start the check"}
     </button>

@@ -1,5 +1,8 @@
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import type { Editor } from "./editor.svelte";
+    import Rich from "../translation/Rich.svelte";
 
     let { editor }: { editor: Editor } = $props();
 </script>
@@ -8,13 +11,23 @@
     {@const file = editor.active}
     <div class="conflict" role="alert">
         {#if file.conflict?.kind === "changed"}
-            <span><strong>{file.name}</strong> was changed outside the editor, and you have unsaved changes.</span>
-            <button class="button" onclick={() => editor.resolve(file, "theirs")}>Use the other version</button>
-            <button class="button" onclick={() => editor.resolve(file, "mine")}>Keep my version</button>
+            <span
+                ><Rich
+                    text={msg("<strong>{name}</strong> was changed outside the editor, and you have unsaved changes.", {
+                        name: file.name,
+                    })}
+                /></span
+            >
+            <button class="button" onclick={() => editor.resolve(file, "theirs")}>{t("Use the other version")}</button>
+            <button class="button" onclick={() => editor.resolve(file, "mine")}>{t("Keep my version")}</button>
         {:else}
-            <span><strong>{file.name}</strong> was deleted outside the editor.</span>
-            <button class="button" onclick={() => editor.resolve(file, "theirs")}>Close it</button>
-            <button class="button" onclick={() => editor.resolve(file, "mine")}>Save it again</button>
+            <span
+                ><Rich
+                    text={msg("<strong>{name}</strong> was deleted outside the editor.", { name: file.name })}
+                /></span
+            >
+            <button class="button" onclick={() => editor.resolve(file, "theirs")}>{t("Close it")}</button>
+            <button class="button" onclick={() => editor.resolve(file, "mine")}>{t("Save it again")}</button>
         {/if}
     </div>
 {/if}

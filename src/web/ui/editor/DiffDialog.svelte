@@ -1,5 +1,7 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
+    import { untrack } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import type { Proposal } from "./editor.svelte";
 
@@ -10,7 +12,7 @@
         ({ path, before, after }: Proposal) =>
         (node: HTMLElement) => {
             const module = code.module;
-            if (module) return module.showDifference(node, path, before, after);
+            if (module) return untrack(() => module.showDifference(node, path, before, after));
             node.textContent = after; // the editor's code is still loading
             return undefined;
         };
@@ -31,13 +33,16 @@
                 </div>
                 <div class="dialog-body">
                     <Dialog.Description
-                        >Your {proposal.path} is different. This is what would change.</Dialog.Description
+                        >{t("Your {path} is different. This is what would change.", {
+                            path: proposal.path,
+                        })}</Dialog.Description
                     >
                     <div class="difference" translate="no" {@attach show(proposal)}></div>
                 </div>
                 <div class="dialog-foot">
-                    <button class="button" onclick={() => editor.settle(false)}>Keep mine</button>
-                    <button class="button primary" onclick={() => editor.settle(true)}>Overwrite {proposal.path}</button
+                    <button class="button" onclick={() => editor.settle(false)}>{t("Keep mine")}</button>
+                    <button class="button primary" onclick={() => editor.settle(true)}
+                        >{t("Overwrite {path}", { path: proposal.path })}</button
                     >
                 </div>
             {/if}

@@ -1,6 +1,8 @@
 <script lang="ts">
     import Files from "@lucide/svelte/icons/files";
     import X from "@lucide/svelte/icons/x";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { WORKSPACE } from "../../../course/workspace/workspace";
     import { getWorkbench } from "../context";
     import { tabKeys } from "../common/tab-keys";
@@ -9,6 +11,7 @@
     import type { OpenFile } from "./open-file.svelte";
     import type { Surface } from "./surface";
     import TransferMenu from "./transfer/TransferMenu.svelte";
+    import Rich from "../translation/Rich.svelte";
 
     const workbench = getWorkbench();
     const { editor, code, settings, transfer } = workbench;
@@ -53,25 +56,25 @@
 
 <section
     class="editor"
-    aria-label="Editor"
+    aria-label={t("Editor")}
     bind:clientWidth={width}
     onpointerdowncapture={code.want}
     onfocusin={code.want}
 >
     <p class="visually-hidden" id={WAY_OUT}>
-        Tab indents. To leave the editor, press F6. Ctrl+M makes Tab move the focus instead.
+        {t("Tab indents. To leave the editor, press F6. Ctrl+M makes Tab move the focus instead.")}
     </p>
     <div class="bar">
         <button
             class="icon-button"
-            aria-label="Files"
-            title="Files"
+            aria-label={t("Files")}
+            title={t("Files")}
             aria-pressed={treeShown}
             aria-controls={treeShown ? "files" : undefined}
             onclick={() => (wanted = !treeShown)}><Files size={16} /></button
         >
         <TransferMenu bind:this={menu} />
-        <div class="tabs" role="tablist" aria-label="Open files" {@attach tabKeys}>
+        <div class="tabs" role="tablist" aria-label={t("Open files")} {@attach tabKeys}>
             {#each editor.open as file (file)}
                 {@const active = file === editor.active}
                 <div class="tab" class:active role="presentation">
@@ -87,7 +90,9 @@
                         onauxclick={event => onAuxClick(event, file)}
                     >
                         <span translate="no">{file.name}</span>
-                        {#if file.dirty}<span class="visually-hidden">, not saved yet</span>{/if}
+                        {#if file.dirty}<span class="visually-hidden"
+                                >{t(", not saved yet", undefined, "read out after a file's name")}</span
+                            >{/if}
                     </button>
                     <!-- For the mouse. On the keyboard, Delete on the tab does the same: a tab list may contain only tabs. -->
                     <button
@@ -95,7 +100,7 @@
                         class:dirty={file.dirty}
                         tabindex="-1"
                         aria-hidden="true"
-                        title="Close {file.name}"
+                        title={t("Close {name}", { name: file.name })}
                         onclick={() => editor.close(file)}
                     >
                         <span class="dot" aria-hidden="true"></span><X size={13} />
@@ -107,13 +112,13 @@
     {#if transfer.progress}
         {@const { label, done, total } = transfer.progress}
         <label class="transfer"
-            >{label}{#if total > 0}<progress value={done} max={total}></progress>{:else}<progress
+            >{translate(label)}{#if total > 0}<progress value={done} max={total}></progress>{:else}<progress
                 ></progress>{/if}</label
         >
     {/if}
     <div class="body">
         {#if treeShown}<div class="tree" class:over={!roomy} id="files"><FileTree /></div>{/if}
-        <div class="panel" id="editor-panel" role="tabpanel" aria-label={editor.active?.path ?? "No file open"}>
+        <div class="panel" id="editor-panel" role="tabpanel" aria-label={editor.active?.path ?? t("No file open")}>
             <ConflictBar {editor} />
             <div class="code" class:empty={!editor.active}>
                 {#if code.surface}
@@ -123,17 +128,23 @@
                 {/if}
                 {#if !editor.active}
                     <div class="nothing">
-                        <h2>No file is open</h2>
+                        <h2>{t("No file is open")}</h2>
                         <p>
-                            {#if !workbench.playground}Choose one from the files, or press a Save button in the lesson.
-                            {:else if editor.entries.length > 0}Choose one from the files.
-                            {:else}Create one, or add yours from this computer. Files that you make in the terminal
-                                appear here too, if they are in <code>{WORKSPACE}</code>.{/if}
+                            {#if !workbench.playground}{t(
+                                    "Choose one from the files, or press a Save button in the lesson.",
+                                )}
+                            {:else if editor.entries.length > 0}{t("Choose one from the files.")}
+                            {:else}<Rich
+                                    text={msg(
+                                        "Create one, or add yours from this computer. Files that you make in the terminal appear here too, if they are in <code>{folder}</code>.",
+                                        { folder: WORKSPACE },
+                                    )}
+                                />{/if}
                         </p>
                         {#if workbench.playground && editor.entries.length === 0}
                             <div class="add">
-                                <button class="button" onclick={() => menu?.chooseFolder()}>Add a folder</button>
-                                <button class="button" onclick={() => menu?.chooseZip()}>Add a zip</button>
+                                <button class="button" onclick={() => menu?.chooseFolder()}>{t("Add a folder")}</button>
+                                <button class="button" onclick={() => menu?.chooseZip()}>{t("Add a zip")}</button>
                             </div>
                         {/if}
                     </div>

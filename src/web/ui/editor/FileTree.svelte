@@ -8,6 +8,7 @@
     import Pencil from "@lucide/svelte/icons/pencil";
     import FileUp from "@lucide/svelte/icons/file-up";
     import Trash from "@lucide/svelte/icons/trash-2";
+    import { t } from "../../../shared/i18n/translate";
     import { WORKSPACE } from "../../../course/workspace/workspace";
     import { getWorkbench } from "../context";
     import type { Editor } from "./editor.svelte";
@@ -75,7 +76,6 @@
         const row = rows.find(({ path }) => path === focused);
         return row === undefined ? "" : row.kind === "folder" ? row.path : parentOf(row.path);
     });
-    const where = $derived(folder === "" ? "at the top level" : `in ${folder}`);
 
     async function focus(path: string) {
         focused = path;
@@ -153,10 +153,10 @@
         <input
             bind:value={name}
             aria-label={naming?.kind === "rename"
-                ? "New name"
+                ? t("New name")
                 : naming?.kind === "folder"
-                  ? "Folder name"
-                  : "File name"}
+                  ? t("Folder name")
+                  : t("File name")}
             aria-invalid={problem !== undefined}
             aria-describedby="name-problem"
             spellcheck="false"
@@ -170,13 +170,13 @@
     </div>
 {/snippet}
 
-<nav class="files" aria-label="Files">
+<nav class="files" aria-label={t("Files")}>
     <input
         bind:this={chooser}
         type="file"
         multiple
         hidden
-        aria-label="Files from your computer"
+        aria-label={t("Files from your computer")}
         onchange={() => {
             void transfer.add([...(chooser.files ?? [])], folder);
             chooser.value = "";
@@ -185,32 +185,34 @@
     <div class="head">
         <button
             class="top"
-            title="{other ? '' : 'Terminals start in this folder. '}Select it to add files at the top level."
+            title={other
+                ? t("Select it to add files at the top level.")
+                : t("Terminals start in this folder. Select it to add files at the top level.")}
             onclick={() => (focused = "")}>{other?.title ?? WORKSPACE}</button
         >
         <button
             class="icon-button"
-            aria-label="New file"
-            title="New file {where}"
+            aria-label={t("New file")}
+            title={folder === "" ? t("New file at the top level") : t("New file in {folder}", { folder })}
             onclick={() => begin({ kind: "file", folder })}><FilePlus size={15} /></button
         >
         <button
             class="icon-button"
-            aria-label="New folder"
-            title="New folder {where}"
+            aria-label={t("New folder")}
+            title={folder === "" ? t("New folder at the top level") : t("New folder in {folder}", { folder })}
             onclick={() => begin({ kind: "folder", folder })}><FolderPlus size={15} /></button
         >
         <button
             class="icon-button"
-            aria-label="Add files from your computer"
-            title="Add files from your computer: choose them, or drop them here"
+            aria-label={t("Add files from your computer")}
+            title={t("Add files from your computer: choose them, or drop them here")}
             onclick={() => chooser.click()}><FileUp size={15} /></button
         >
     </div>
     <div
         class="rows"
         role={rows.length > 0 ? "tree" : "group"}
-        aria-label={other?.title ?? "Files of the workspace"}
+        aria-label={other?.title ?? t("Files of the workspace")}
         bind:this={list}
         onpointerdown={event => event.target === list && (focused = "")}
     >
@@ -242,16 +244,16 @@
                         <button
                             class="icon-button"
                             tabindex="-1"
-                            aria-label="Rename {row.name}"
-                            title="Rename (F2)"
+                            aria-label={t("Rename {name}", { name: row.name })}
+                            title={t("Rename (F2)")}
                             onclick={() => begin({ kind: "rename", path: row.path }, row.name)}
                             ><Pencil size={13} /></button
                         >
                         <button
                             class="icon-button"
                             tabindex="-1"
-                            aria-label="Delete {row.name}"
-                            title="Delete (Del)"
+                            aria-label={t("Delete {name}", { name: row.name })}
+                            title={t("Delete (Del)")}
                             onclick={() => editor.remove(row.path)}><Trash size={13} /></button
                         >
                     </div>
@@ -259,7 +261,7 @@
             {/if}
             {#if naming && naming.kind !== "rename" && naming.folder === row.path}{@render field(row.depth + 1)}{/if}
         {:else}
-            {#if !naming}<p class="none">No files yet.</p>{/if}
+            {#if !naming}<p class="none">{t("No files yet.")}</p>{/if}
         {/each}
     </div>
     {#if editor.trash}<TrashButton trash={editor.trash} />{/if}

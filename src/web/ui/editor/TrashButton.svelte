@@ -1,6 +1,7 @@
 <!-- Below the file list, once the trash has something. -->
 <script lang="ts">
     import Trash from "@lucide/svelte/icons/trash-2";
+    import { t } from "../../../shared/i18n/translate";
     import type { TrashView } from "./trash-view.svelte";
     import TrashDialog from "./TrashDialog.svelte";
 
@@ -9,7 +10,9 @@
 </script>
 
 {#if trash.items.length > 0}
-    <button onclick={() => (shown = true)}><Trash size={13} aria-hidden="true" /> Trash ({trash.items.length})</button>
+    <button onclick={() => (shown = true)}
+        ><Trash size={13} aria-hidden="true" /> {t("Trash ({count})", { count: trash.items.length })}</button
+    >
 {/if}
 {#if shown}<TrashDialog {trash} onClose={() => (shown = false)} />{/if}
 

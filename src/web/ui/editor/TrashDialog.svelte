@@ -1,10 +1,12 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import Trash from "@lucide/svelte/icons/trash-2";
+    import { list } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { TRASH_LIMITS, type TrashItem } from "../../../course/workspace/trash/trash";
     import { moment } from "../checkpoints/titles";
     import DialogFrame from "../common/DialogFrame.svelte";
-    import { plural, size } from "../common/format";
+    import { size } from "../common/format";
     import type { TrashView } from "./trash-view.svelte";
 
     let { trash, onClose }: { trash: TrashView; onClose: () => void } = $props();
@@ -16,29 +18,38 @@
 
     function titleOf({ reason, paths }: TrashItem): string {
         const titles = {
-            deleted: `Deleted ${paths[0]}`,
-            replaced: `Replaced ${paths.join(", ")}`,
-            reset: "Before the files were reset",
-            checkpoint: "Before a checkpoint was restored",
-            restored: "Before files were restored",
+            deleted: t("Deleted {path}", { path: paths[0] ?? "" }),
+            replaced: t("Replaced {paths}", { paths: list(paths, "commas") }),
+            reset: t("Before the files were reset"),
+            checkpoint: t("Before a checkpoint was restored"),
+            restored: t("Before files were restored"),
         };
         return titles[reason];
     }
 
     function detailsOf({ at, reason, paths, files, bytes }: TrashItem): string {
-        const names = reason === "deleted" || reason === "replaced" ? "" : paths.join(", ");
-        return [at && moment(at), plural(files, "file"), size(bytes), names].filter(Boolean).join(" · ");
+        const names = reason === "deleted" || reason === "replaced" ? "" : translate(list(paths, "commas"));
+        return [
+            at && moment(at),
+            t("{count, plural, one {# file} other {# files}}", { count: files }),
+            size(bytes),
+            names,
+        ]
+            .filter(Boolean)
+            .join(" · ");
     }
 </script>
 
 <Dialog.Root open onOpenChange={open => open || onClose()}>
-    <DialogFrame title="Trash" width={620}>
+    <DialogFrame title={t("Trash")} width={620}>
         <div class="dialog-body">
             <Dialog.Description>
-                This browser keeps the files of the last {TRASH_LIMITS.items} deletions, resets and replacements here, up
-                to {TRASH_LIMITS.bytes >> 20}&nbsp;MB. Files that a command deletes do not go to the trash.
+                {t(
+                    "This browser keeps the files of the last {count} deletions, resets and replacements here, up to {megabytes}\u00a0MB. Files that a command deletes do not go to the trash.",
+                    { count: TRASH_LIMITS.items, megabytes: TRASH_LIMITS.bytes >> 20 },
+                )}
             </Dialog.Description>
-            {#if trash.items.length === 0}<p class="none">The trash is empty.</p>{/if}
+            {#if trash.items.length === 0}<p class="none">{t("The trash is empty.")}</p>{/if}
             <ul>
                 {#each trash.items as item (item.id)}
                     {@const title = titleOf(item)}
@@ -47,13 +58,15 @@
                             <strong>{title}</strong>
                             <small>{detailsOf(item)}</small>
                         </div>
-                        <button class="button" aria-label="Restore: {title}" onclick={() => restore(item.id)}
-                            >Restore</button
+                        <button
+                            class="button"
+                            aria-label={t("Restore: {title}", { title })}
+                            onclick={() => restore(item.id)}>{t("Restore")}</button
                         >
                         <button
                             class="icon-button"
-                            aria-label="Delete permanently: {title}"
-                            title="Delete permanently"
+                            aria-label={t("Delete permanently: {title}", { title })}
+                            title={t("Delete permanently")}
                             onclick={() => trash.purge(item.id)}><Trash size={15} /></button
                         >
                     </li>

@@ -1,7 +1,8 @@
 import { loadMonacoMessages } from "./monaco-messages";
 import { breath } from "../../../shared/async/yield";
 import { deferred } from "../../../shared/async/deferred";
-import { messageOf } from "../../../shared/errors";
+import { textOf } from "../../../shared/errors";
+import { t } from "../../../shared/i18n/translate";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
 import type { Colour } from "../lesson/prose";
@@ -103,8 +104,8 @@ export class Code {
             this.#module = module;
         } catch (thrown) {
             this.notices.problem(
-                `The editor could not be loaded: ${messageOf(thrown)}`,
-                "Reload the page. Until then you can edit files in the terminal with nano.",
+                t("The editor could not be loaded: {reason}", { reason: textOf(thrown) }),
+                t("Reload the page. Until then you can edit files in the terminal with nano."),
             );
         }
     }

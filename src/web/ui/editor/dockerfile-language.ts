@@ -2,6 +2,7 @@
 import { DockerfileLanguageServiceFactory } from "dockerfile-language-service";
 import type { CompletionItem, Diagnostic, MarkupContent, Range, TextEdit } from "vscode-languageserver-types";
 import type * as Monaco from "monaco-editor/editor/editor.api";
+import { t } from "../../../shared/i18n/translate";
 import { markProblems } from "./problems";
 
 const LANGUAGE = "dockerfile";
@@ -27,11 +28,11 @@ const document = { uri: "" };
 const editOf = ({ range, newText }: TextEdit): Monaco.languages.TextEdit => ({ range: rangeOf(range), text: newText });
 
 /** In Monaco's form, with a range that it does not use. */
-const rejected = {
+const rejected = (): Monaco.languages.RenameLocation & Monaco.languages.Rejection => ({
     range: { startLineNumber: 1, startColumn: 1, endLineNumber: 1, endColumn: 1 },
     text: "",
-    rejectReason: "Only the names of build stages and variables can be renamed here.",
-};
+    rejectReason: t("Only the names of build stages and variables can be renamed here."),
+});
 
 export function serveDockerfiles(monaco: typeof Monaco): void {
     const service = DockerfileLanguageServiceFactory.createLanguageService();
@@ -103,7 +104,7 @@ export function serveDockerfiles(monaco: typeof Monaco): void {
     monaco.languages.registerRenameProvider(LANGUAGE, {
         resolveRenameLocation(model, { lineNumber, column }) {
             const range = service.prepareRename(model.getValue(), { line: lineNumber - 1, character: column - 1 });
-            if (!range) return rejected;
+            if (!range) return rejected();
             return { range: rangeOf(range), text: model.getValueInRange(rangeOf(range)) };
         },
         provideRenameEdits(model, { lineNumber, column }, name) {

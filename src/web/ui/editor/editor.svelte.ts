@@ -2,6 +2,8 @@ import { decodeText, type Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { Lifetime, type Stop } from "../../../shared/async/lifetime";
 import { Signal } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import type { EditedFiles, WorkspaceChange, WorkspaceEntry } from "../../../course/workspace/workspace";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
@@ -97,8 +99,8 @@ export class Editor {
                 const bytes = await this.#read(path);
                 if (!bytes)
                     return this.notices.problem(
-                        `There is no ${path} in the workspace.`,
-                        "Create it, or press Save above its text in the lesson.",
+                        t("There is no {path} in the workspace.", { path }),
+                        t("Create it, or press Save above its text in the lesson."),
                     );
                 const text = textOf(path, bytes);
                 file = this.#find(path) ?? this.#add(path, text);
@@ -167,13 +169,13 @@ export class Editor {
     }
 
     /** Gives a file a new text: at once if that loses nothing of the student's, otherwise after showing the changes. */
-    async propose(path: string, after: string, title = `Save as ${path}`): Promise<void> {
+    async propose(path: string, after: string, title = t("Save as {path}", { path })): Promise<void> {
         try {
             const bytes = await this.#read(path);
             const before = this.#find(path)?.text ?? (bytes && decodeText(bytes));
             if (before === after) {
                 await this.show(path);
-                return this.notices.say(`${path} already has this text.`);
+                return this.notices.say(t("{path} already has this text.", { path }));
             }
             if (before === undefined || before.trim() === "" || this.isLessons(before))
                 return await this.#put(path, after);
@@ -276,8 +278,8 @@ export class Editor {
         this.#active = waiting;
         throw new DrydockError(
             "editor.unsaved",
-            `${waiting.path} has two versions, and yours is not saved.`,
-            "Choose one in the editor, then try again.",
+            msg("{path} has two versions, and yours is not saved.", { path: waiting.path }),
+            msg("Choose one in the editor, then try again."),
         );
     }
 

@@ -2,6 +2,7 @@
 import type { Plugin } from "prettier";
 import { decodeText, encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 
 export interface Indentation {
     tabSize: number;
@@ -47,8 +48,8 @@ export async function formatText(language: string, text: string, indentation: In
     const format = await loaders[language]!().catch((thrown: unknown) => {
         throw new DrydockError(
             "editor.no-formatter",
-            "The formatter could not be loaded.",
-            "Check the connection, then try again.",
+            msg("The formatter could not be loaded."),
+            msg("Check the connection, then try again."),
             { cause: thrown },
         );
     });
@@ -58,8 +59,8 @@ export async function formatText(language: string, text: string, indentation: In
         const [why = ""] = withLine(messageOf(thrown), text).split("\n");
         throw new DrydockError(
             "editor.not-formatted",
-            `The file was not formatted, because it has a mistake: ${why.replace(/\.$/, "")}.`,
-            "Correct it, then format the file again.",
+            msg("The file was not formatted, because it has a mistake: {reason}.", { reason: why.replace(/\.$/, "") }),
+            msg("Correct it, then format the file again."),
             { cause: thrown },
         );
     }

@@ -4,6 +4,8 @@
  */
 import { parse, printParseErrorCode, type ParseError } from "jsonc-parser";
 import type * as Monaco from "monaco-editor/editor/editor.api";
+import { msg, type Message } from "../../../shared/i18n/message";
+import { translate } from "../../../shared/i18n/translate";
 import { markProblems, rangeBetween } from "./problems";
 
 const LANGUAGE = "json";
@@ -33,9 +35,25 @@ const configuration: Monaco.languages.LanguageConfiguration = {
     ],
 };
 
-/** "PropertyNameExpected" -> "Property name expected." */
-const inWords = ({ error }: ParseError): string =>
-    `${printParseErrorCode(error).replace(/(?<=[a-z])[A-Z]/g, letter => ` ${letter.toLowerCase()}`)}.`;
+const PROBLEMS: Record<ReturnType<typeof printParseErrorCode>, Message> = {
+    InvalidSymbol: msg("Invalid symbol."),
+    InvalidNumberFormat: msg("Invalid number format."),
+    PropertyNameExpected: msg("Property name expected."),
+    ValueExpected: msg("Value expected."),
+    ColonExpected: msg("Colon expected."),
+    CommaExpected: msg("Comma expected."),
+    CloseBraceExpected: msg("Close brace expected."),
+    CloseBracketExpected: msg("Close bracket expected."),
+    EndOfFileExpected: msg("End of file expected."),
+    InvalidCommentToken: msg("Invalid comment token."),
+    UnexpectedEndOfComment: msg("Unexpected end of comment."),
+    UnexpectedEndOfString: msg("Unexpected end of string."),
+    UnexpectedEndOfNumber: msg("Unexpected end of number."),
+    InvalidUnicode: msg("Invalid unicode."),
+    InvalidEscapeCharacter: msg("Invalid escape character."),
+    InvalidCharacter: msg("Invalid character."),
+    "<unknown ParseErrorCode>": msg("Invalid JSON."),
+};
 
 export function serveJson(monaco: typeof Monaco): void {
     monaco.languages.register({ id: LANGUAGE, aliases: ["JSON"] });
@@ -46,7 +64,7 @@ export function serveJson(monaco: typeof Monaco): void {
         parse(text, errors, { disallowComments: true });
         return errors.map(error => ({
             ...rangeBetween(model, error.offset, error.offset + Math.max(1, error.length)),
-            message: inWords(error),
+            message: translate(PROBLEMS[printParseErrorCode(error.error)]),
             severity: monaco.MarkerSeverity.Error,
         }));
     });

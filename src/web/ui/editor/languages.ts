@@ -1,12 +1,14 @@
+import { msg, type Translatable } from "../../../shared/i18n/message";
+
 /** The language of a file by its name, and how that language is indented. */
 export interface Language {
     id: string;
-    label: string;
+    label: Translatable;
     tabSize: number;
     spaces: boolean;
 }
 
-const plain: Language = { id: "plaintext", label: "Text", tabSize: 4, spaces: true };
+const plain: Language = { id: "plaintext", label: msg("Text", undefined, "kind of file"), tabSize: 4, spaces: true };
 const dockerfile: Language = { id: "dockerfile", label: "Dockerfile", tabSize: 4, spaces: true };
 const python: Language = { id: "python", label: "Python", tabSize: 4, spaces: true };
 const yaml: Language = { id: "yaml", label: "YAML", tabSize: 2, spaces: true };
@@ -17,7 +19,7 @@ const javascript: Language = { id: "javascript", label: "JavaScript", tabSize: 2
 const html: Language = { id: "html", label: "HTML", tabSize: 2, spaces: true };
 const css: Language = { id: "css", label: "CSS", tabSize: 2, spaces: true };
 const go: Language = { id: "go", label: "Go", tabSize: 4, spaces: false };
-const ini: Language = { id: "ini", label: "Settings", tabSize: 4, spaces: true };
+const ini: Language = { id: "ini", label: msg("Settings", undefined, "kind of file"), tabSize: 4, spaces: true };
 const nginx: Language = { id: "nginx", label: "nginx", tabSize: 4, spaces: true };
 
 const byExtension: Readonly<Record<string, Language>> = {

@@ -1,5 +1,6 @@
 /** Keeps the problems of one language's files marked while they are edited. */
 import type * as Monaco from "monaco-editor/editor/editor.api";
+import { language as readersLanguage } from "../translation/language.svelte";
 
 /** Milliseconds without typing after which a file is checked. */
 export const CHECK_AFTER_MILLISECONDS = 300;
@@ -35,7 +36,14 @@ export function onPause(model: Monaco.editor.ITextModel, look: () => void): void
         clearTimeout(timer);
         timer = setTimeout(look, CHECK_AFTER_MILLISECONDS);
     });
-    model.onWillDispose(() => clearTimeout(timer));
+    // markers hold translated text
+    const stop = readersLanguage.switched.listen(() => {
+        if (model.getValue().trim() !== "") look();
+    });
+    model.onWillDispose(() => {
+        clearTimeout(timer);
+        stop();
+    });
 }
 
 /** `from` and `to` are offsets in the model's text. */

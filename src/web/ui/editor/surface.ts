@@ -1,4 +1,5 @@
 import { Lifetime } from "../../../shared/async/lifetime";
+import { t, translate } from "../../../shared/i18n/translate";
 import type { WorkspaceEntry } from "../../../course/workspace/workspace";
 import { serveFormatting } from "./formatting";
 import type { SchemaSource } from "./kubernetes/cluster-schemas";
@@ -90,7 +91,7 @@ export class Surface {
             ...look,
             fontFamily: fontFamily(),
             model: null,
-            ariaLabel: "Editor",
+            ariaLabel: t("Editor"),
         });
         this.#addKey(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, () => {
             if (this.#current) this.#events.onSave(this.#current);
@@ -128,7 +129,7 @@ export class Surface {
             format,
             () => {
                 const { label } = languageOf(this.#current?.path ?? "", this.#current?.text);
-                this.#events.onNote(`There is no formatter for files of this kind (${label}).`);
+                this.#events.onNote(t("There is no formatter for files of this kind ({kind}).", { kind: label }));
             },
             "!editorHasDocumentFormattingProvider",
         );
@@ -163,8 +164,8 @@ export class Surface {
         const { model, view } = this.#shown.get(file) ?? this.#open(file);
         this.#editor.setModel(model);
         this.#editor.restoreViewState(view);
-        const { label, tabSize, spaces } = languageOf(file.path, file.text);
-        this.#editor.updateOptions({ ariaLabel: `${file.path}, ${label}` });
+        const { tabSize, spaces } = languageOf(file.path, file.text);
+        this.#setAriaLabel();
         this.#setSuggestions();
         // After the editor's options: when those change, Monaco takes new models back to its own indentation.
         model.updateOptions({
@@ -264,6 +265,14 @@ export class Surface {
     set look({ fontSize, screenReader, wayOut }: SurfaceLook) {
         this.#editor.updateOptions({ fontSize, accessibilitySupport: screenReader ? "on" : "auto" });
         this.element.querySelector("[role=textbox]")?.setAttribute("aria-describedby", wayOut);
+        this.#setAriaLabel(); // so that the effect which sets the look follows the language
+    }
+
+    #setAriaLabel(): void {
+        const file = this.#current;
+        this.#editor.updateOptions({
+            ariaLabel: file ? `${file.path}, ${translate(languageOf(file.path, file.text).label)}` : t("Editor"),
+        });
     }
 
     #open(file: OpenFile): Shown {
@@ -314,8 +323,8 @@ export function showDifference(parent: HTMLElement, path: string, before: string
         ignoreTrimWhitespace: false,
     });
     editor.setModel({ original, modified });
-    editor.getOriginalEditor().updateOptions({ ariaLabel: `${path} now` });
-    editor.getModifiedEditor().updateOptions({ ariaLabel: `${path} after` });
+    editor.getOriginalEditor().updateOptions({ ariaLabel: t("{path} now", { path }) });
+    editor.getModifiedEditor().updateOptions({ ariaLabel: t("{path} after", { path }) });
     return () => {
         editor.dispose();
         original.dispose();

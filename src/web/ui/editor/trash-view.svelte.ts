@@ -1,4 +1,6 @@
 /** Deleting, resetting and restoring files, with what the student is asked and told. */
+import { msg, sentences } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import type { Loss, Trash, TrashItem, TrashOptions, TrashResult } from "../../../course/workspace/trash/trash";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
@@ -15,8 +17,10 @@ export interface TrashParts {
 
 const lossText = (loss: Loss): string =>
     loss.kind === "limit"
-        ? `The trash has no room for ${somePaths(loss.paths)}. If you continue, you can restore only the other files.`
-        : `${loss.error.message} If you continue, you cannot restore the files.`;
+        ? t("The trash has no room for {paths}. If you continue, you can restore only the other files.", {
+              paths: somePaths(loss.paths),
+          })
+        : translate(sentences(loss.error.texts.message, msg("If you continue, you cannot restore the files.")));
 
 export class TrashView {
     readonly #items: Watched<readonly TrashItem[]>;
@@ -33,7 +37,11 @@ export class TrashView {
     }
 
     async remove(path: string): Promise<void> {
-        await this.#run(`Moved ${path} to the trash.`, options => this.trash.remove(path, options), `Deleted ${path}.`);
+        await this.#run(
+            t("Moved {path} to the trash.", { path }),
+            options => this.trash.remove(path, options),
+            t("Deleted {path}.", { path }),
+        );
     }
 
     /** `done`: the notice afterwards. Resolves to false if it failed, or the student cancelled. */
@@ -42,12 +50,12 @@ export class TrashView {
     }
 
     async restore(id: string): Promise<void> {
-        await this.#run("The files have been restored.", options => this.trash.restore(id, options));
+        await this.#run(t("The files have been restored."), options => this.trash.restore(id, options));
     }
 
     /** Copies the file to the trash before `write` overwrites it. Resolves to whether it did. */
     overwrite(path: string, write: () => Promise<void>): Promise<boolean> {
-        return this.#run(`Saved ${path}.`, async options => {
+        return this.#run(t("Saved {path}.", { path }), async options => {
             const result = await this.trash.backUp([path], options);
             await write();
             return result;
@@ -56,10 +64,10 @@ export class TrashView {
 
     async purge(id: string): Promise<void> {
         const sure = await this.parts.question.ask({
-            title: "Delete permanently?",
-            text: "You cannot restore these files afterwards.",
-            yes: "Delete",
-            no: "Cancel",
+            title: t("Delete permanently?"),
+            text: t("You cannot restore these files afterwards."),
+            yes: t("Delete"),
+            no: t("Cancel"),
             danger: true,
         });
         if (sure) await this.trash.purge(id).catch((thrown: unknown) => explain(this.parts.notices, thrown));
@@ -70,21 +78,23 @@ export class TrashView {
         const { notices, question } = this.parts;
         const confirm = (loss: Loss): Promise<boolean> =>
             question.ask({
-                title: "Continue without a copy?",
+                title: t("Continue without a copy?"),
                 text: lossText(loss),
-                yes: "Continue",
-                no: "Cancel",
+                yes: t("Continue"),
+                no: t("Cancel"),
                 danger: true,
             });
         try {
             await this.parts.saveAll();
             const { item, leftOut } = await change({ confirm });
-            if (item) notices.say(done, { label: "Undo", run: () => void this.restore(item) });
+            if (item) notices.say(done, { label: t("Undo"), run: () => void this.restore(item) });
             else notices.say(final);
             if (leftOut.length > 0)
                 notices.problem(
-                    `In a challenge, links, modes and large files are not restored: ${somePaths(leftOut)}.`,
-                    "Create them in the terminal, so that your recording has them.",
+                    t("In a challenge, links, modes and large files are not restored: {paths}.", {
+                        paths: somePaths(leftOut),
+                    }),
+                    t("Create them in the terminal, so that your recording has them."),
                 );
             return true;
         } catch (thrown) {

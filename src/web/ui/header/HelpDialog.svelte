@@ -1,6 +1,7 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import { siteUrl } from "../../../shared/browser/site";
+    import { translate } from "../../../shared/i18n/translate";
     import { NOTICES_FILE } from "../../offline/paths";
     import { getClassSlots } from "../class/slots";
     import AccessibilityOptions from "../accessibility/AccessibilityOptions.svelte";
@@ -54,15 +55,15 @@
                 <AccessibilityOptions />
             </section>
             <div class="groups">
-                {#each shortcuts as { title, list } (title)}
+                {#each shortcuts as { title, list } (title.id)}
                     <section>
-                        <h3>{title}</h3>
+                        <h3>{translate(title)}</h3>
                         <dl>
-                            {#each list as { keys, does } (does)}
+                            {#each list as { keys, does } (does.id)}
                                 <dt>
                                     {#each keys as key (key)}<kbd>{key}</kbd>{/each}
                                 </dt>
-                                <dd>{does}</dd>
+                                <dd>{translate(does)}</dd>
                             {/each}
                         </dl>
                     </section>

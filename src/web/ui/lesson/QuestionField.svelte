@@ -64,7 +64,7 @@
     {#if note}<p class="note">{note}</p>{/if}
     {#if question.several}
         <p class="note">{t("Select all that apply.")}</p>
-        {#each question.choices as choice (choice)}
+        {#each question.choices as choice, index (choice)}
             <label class="choice">
                 <input
                     type="checkbox"
@@ -73,11 +73,11 @@
                     checked={chosen.includes(choice)}
                     onchange={event => mark(choice, event.currentTarget.checked)}
                 />
-                <span><Sentence text={choice} /></span>
+                <span><Sentence text={question.labels?.[index] ?? choice} /></span>
             </label>
         {/each}
     {:else if question.choices.length > 0}
-        {#each question.choices as choice (choice)}
+        {#each question.choices as choice, index (choice)}
             <label class="choice">
                 <input
                     type="radio"
@@ -88,7 +88,7 @@
                     onkeyup={() => (byArrow = false)}
                     onchange={() => select(choice)}
                 />
-                <span><Sentence text={choice} /></span>
+                <span><Sentence text={question.labels?.[index] ?? choice} /></span>
             </label>
         {/each}
     {:else if question.written}

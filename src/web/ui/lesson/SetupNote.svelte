@@ -45,7 +45,7 @@
                     >{#snippet action()}{@render told(act)}{/snippet}</Rich
                 >
             </p>
-            <p>{translate(state.failure.message)}</p>
+            <p>{translate(state.failure.text ?? state.failure.message)}</p>
         {:else if state.kind === "left"}
             <p>{t("Setup did not finish. To run it again, restart the machine.")}</p>
         {:else if scene.hidden}

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { joinChoices, splitChoices } from "../../../shared/domain/several-choices";
     import { answerText } from "../../../shared/domain/choice-ids";
     import { msg } from "../../../shared/i18n/message";
     import { t } from "../../../shared/i18n/translate";
@@ -59,6 +60,12 @@
         }
     }
     const questionOf = (id: string) => step.questions.find(question => question.id === id);
+
+    function shownAnswer(id: string, answer: string): string {
+        const [question, { translate }] = [questionOf(id), workbench.lesson];
+        const text = answerText(question ?? {}, answer);
+        return question?.several ? joinChoices(splitChoices(text).map(translate)) : translate(text);
+    }
 </script>
 
 <div class="whole">
@@ -94,7 +101,7 @@
             {:else}
                 <span
                     >{questionOf(action.question)?.ask ?? action.question}
-                    <strong>{answerText(questionOf(action.question) ?? {}, action.text)}</strong></span
+                    <strong>{shownAnswer(action.question, action.text)}</strong></span
                 >
             {/if}
         </li>

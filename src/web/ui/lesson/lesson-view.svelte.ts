@@ -5,6 +5,7 @@ import type { Engine, LessonState, StepState } from "../../../course/runner/runn
 import { LESSON_SCENE, type Scenes, type SceneState } from "../../../course/runner/lesson-setups";
 import type { Lesson, Step } from "../../../course/format/lesson";
 import { isExamLesson } from "../../../course/format/lesson-address";
+import type { Translator } from "../../../course/format/translation/translation";
 import { profileStorage } from "../../../shared/browser/profile";
 import { KeptValues } from "../../../shared/storage/saved-values";
 import { list, msg, sentences } from "../../../shared/i18n/message";
@@ -16,6 +17,7 @@ import type { Notices } from "../common/notices.svelte";
 import { reached } from "../common/reached";
 import { Watched } from "../common/watched.svelte";
 import type { Sandbox } from "../sandbox";
+import { lessonTranslations } from "../translation/lesson-translations.svelte";
 import { LessonTimer } from "./timer/lesson-timer.svelte";
 
 /** "failed" is an open step whose last attempt failed by more than a wrong prediction. */
@@ -40,6 +42,9 @@ export class LessonView {
     /** Only in a timed lesson, and not in a class's exam, which has the server's clock. */
     readonly timer: LessonTimer | undefined;
     readonly #state: Watched<LessonState>;
+    readonly #source = $derived(this.state.lesson);
+    readonly #shown = $derived(lessonTranslations.shown(this.#source));
+    readonly #texts = $derived(lessonTranslations.textsOf(this.#source));
     readonly #scenes: Watched<ReadonlyMap<string, SceneState>>;
     /** The unfolded step. A step that passes stays open until the student moves on. */
     #open = $state("");
@@ -80,8 +85,14 @@ export class LessonView {
         return this.#state.state;
     }
 
+    /** In the reader's language. `state.lesson` is its source. */
     get lesson(): Lesson {
-        return this.state.lesson;
+        return this.#shown;
+    }
+
+    /** Translates what the lesson shows beside its text: a check's feedback, or the title of its part. */
+    get translate(): Translator {
+        return this.#texts.translate;
     }
 
     /** undefined in the playground, which has no steps. */

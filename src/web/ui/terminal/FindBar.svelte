@@ -2,6 +2,7 @@
     import ArrowDown from "@lucide/svelte/icons/arrow-down";
     import ArrowUp from "@lucide/svelte/icons/arrow-up";
     import X from "@lucide/svelte/icons/x";
+    import { t } from "../../../shared/i18n/translate";
     import type { TerminalTab } from "./terminal-tab.svelte";
 
     let { tab, onclose }: { tab: TerminalTab; onclose(): void } = $props();
@@ -11,10 +12,10 @@
         !found
             ? ""
             : found.of === 0
-              ? "Not found"
+              ? t("Not found", undefined, "search")
               : found.at === 0
-                ? `${found.of} or more`
-                : `${found.at} of ${found.of}`,
+                ? t("{count} or more", { count: found.of })
+                : t("{number} of {total}", { number: found.at, total: found.of }, "match of a search"),
     );
 
     function onKey(event: KeyboardEvent) {
@@ -29,11 +30,11 @@
     const take = (input: HTMLInputElement) => input.focus();
 </script>
 
-<div class="find" role="search" aria-label="Terminal">
+<div class="find" role="search" aria-label={t("Terminal")}>
     <input
         bind:value={text}
-        aria-label="Find in the terminal"
-        placeholder="Find"
+        aria-label={t("Find in the terminal")}
+        placeholder={t("Find")}
         spellcheck="false"
         autocomplete="off"
         autocapitalize="off"
@@ -44,19 +45,19 @@
     <span class="result" role="status">{result}</span>
     <button
         class="icon-button"
-        aria-label="Previous match"
-        title="Previous match (Enter)"
+        aria-label={t("Previous match")}
+        title={t("Previous match (Enter)")}
         disabled={!found?.of}
         onclick={() => tab.find(text, "up")}><ArrowUp size={15} /></button
     >
     <button
         class="icon-button"
-        aria-label="Next match"
-        title="Next match (Shift+Enter)"
+        aria-label={t("Next match")}
+        title={t("Next match (Shift+Enter)")}
         disabled={!found?.of}
         onclick={() => tab.find(text, "down")}><ArrowDown size={15} /></button
     >
-    <button class="icon-button" aria-label="Close the search" title="Close (Esc)" onclick={onclose}
+    <button class="icon-button" aria-label={t("Close the search")} title={t("Close (Esc)")} onclick={onclose}
         ><X size={15} /></button
     >
 </div>

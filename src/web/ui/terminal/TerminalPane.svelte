@@ -5,6 +5,7 @@
     import Plus from "@lucide/svelte/icons/plus";
     import X from "@lucide/svelte/icons/x";
     import Accessibility from "@lucide/svelte/icons/accessibility";
+    import { t } from "../../../shared/i18n/translate";
     import { LESSON_SCENE } from "../../../course/runner/lesson-setups";
     import { getWorkbench } from "../context";
     import { tabKeys } from "../common/tab-keys";
@@ -35,11 +36,12 @@
 
     $effect(() => {
         const { dark, screenReader, codeSize } = settings;
-        for (const { screen } of terminals.tabs) {
+        for (const { screen, label } of terminals.tabs) {
             if (!screen) continue;
             screen.dark = dark;
             screen.screenReader = screenReader;
             screen.fontSize = codeSize;
+            screen.label = label;
         }
     });
 
@@ -85,10 +87,10 @@
     }
 </script>
 
-<section class="terminals" aria-label="Terminals" {@attach findKey}>
-    <p class="visually-hidden" id={WAY_OUT}>Tab goes to the shell. To leave the terminal, press F6.</p>
+<section class="terminals" aria-label={t("Terminals")} {@attach findKey}>
+    <p class="visually-hidden" id={WAY_OUT}>{t("Tab goes to the shell. To leave the terminal, press F6.")}</p>
     <div class="bar">
-        <div class="tabs" role="tablist" aria-label="Terminals" {@attach tabKeys}>
+        <div class="tabs" role="tablist" aria-label={t("Terminals")} {@attach tabKeys}>
             {#each terminals.tabs as tab (tab.number)}
                 {@const active = tab === terminals.active}
                 <div class="tab" class:active role="presentation">
@@ -110,7 +112,7 @@
                             class="close"
                             tabindex="-1"
                             aria-hidden="true"
-                            title="Close {tab.title}"
+                            title={t("Close {name}", { name: tab.title })}
                             onclick={() => terminals.close(tab)}><X size={13} /></button
                         >
                     {/if}
@@ -119,16 +121,18 @@
         </div>
         <button
             class="icon-button"
-            aria-label="New terminal"
-            title="New terminal"
+            aria-label={t("New terminal")}
+            title={t("New terminal")}
             onclick={() => terminals.open().focus()}><Plus size={16} /></button
         >
         <span class="space"></span>
         {#if terminals.active && terminals.active.phase !== "ended" && workbench.machine.state.kind === "ready"}
             <button
                 class="icon-button"
-                aria-label="Restart the shell of {terminals.active.title}"
-                title="Restart this terminal's shell if it hangs. Its processes are stopped; the machine keeps running."
+                aria-label={t("Restart the shell of {terminal}", { terminal: terminals.active.title })}
+                title={t(
+                    "Restart this terminal's shell if it hangs. Its processes are stopped; the machine keeps running.",
+                )}
                 onclick={() => renew("asked")}
             >
                 <RotateCcw size={15} />
@@ -136,15 +140,15 @@
         {/if}
         <button
             class="icon-button"
-            aria-label="Find in the terminal"
-            title="Find (Ctrl+Shift+F)"
+            aria-label={t("Find in the terminal")}
+            title={t("Find (Ctrl+Shift+F)")}
             aria-pressed={finding}
             onclick={() => find(!finding)}><Search size={15} /></button
         >
         <button
             class="icon-button"
-            aria-label="Screen reader mode"
-            title="Screen reader mode, for terminal and editor"
+            aria-label={t("Screen reader mode")}
+            title={t("Screen reader mode, for terminal and editor")}
             aria-pressed={settings.screenReader}
             onclick={() => settings.toggleScreenReader()}
         >
@@ -173,8 +177,8 @@
                     <BootProgress queued={tab.queued} onforget={() => tab.forgetQueue()} />
                 {:else if tab.phase === "ended"}
                     <div class="queued ended" role="status">
-                        <span>This shell has exited.</span>
-                        <button class="button" onclick={() => renew("ended")}>New shell</button>
+                        <span>{t("This shell has exited.")}</span>
+                        <button class="button" onclick={() => renew("ended")}>{t("New shell")}</button>
                     </div>
                 {:else}
                     <TerminalNote {tab} {terminals} />

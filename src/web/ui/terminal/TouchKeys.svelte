@@ -4,6 +4,7 @@
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
     import ArrowUp from "@lucide/svelte/icons/arrow-up";
     import { secureContext } from "../../../shared/browser/secure-context";
+    import { t } from "../../../shared/i18n/translate";
     import type { TerminalTab } from "./terminal-tab.svelte";
 
     /** Keys that a touch screen's keyboard lacks. Shown where fingers are the main pointer. */
@@ -17,7 +18,7 @@
 <div
     class="keys"
     role="toolbar"
-    aria-label="Keys for the terminal"
+    aria-label={t("Keys for the terminal")}
     tabindex="-1"
     onpointerdown={stay}
     onmousedown={stay}
@@ -28,14 +29,20 @@
     <button
         translate="no"
         aria-pressed={tab.control}
-        title="Holds Ctrl for the next key"
+        title={t("Holds Ctrl for the next key")}
         onclick={() => (tab.control = !tab.control)}>Ctrl</button
     >
-    <button aria-label="Left" onclick={() => tab.press("left")}><ArrowLeft size={16} /></button>
-    <button aria-label="Up" onclick={() => tab.press("up")}><ArrowUp size={16} /></button>
-    <button aria-label="Down" onclick={() => tab.press("down")}><ArrowDown size={16} /></button>
-    <button aria-label="Right" onclick={() => tab.press("right")}><ArrowRight size={16} /></button>
-    {#if canPaste}<button onclick={() => tab.paste()}>Paste</button>{/if}
+    <button aria-label={t("Left", undefined, "arrow key")} onclick={() => tab.press("left")}
+        ><ArrowLeft size={16} /></button
+    >
+    <button aria-label={t("Up", undefined, "arrow key")} onclick={() => tab.press("up")}><ArrowUp size={16} /></button>
+    <button aria-label={t("Down", undefined, "arrow key")} onclick={() => tab.press("down")}
+        ><ArrowDown size={16} /></button
+    >
+    <button aria-label={t("Right", undefined, "arrow key")} onclick={() => tab.press("right")}
+        ><ArrowRight size={16} /></button
+    >
+    {#if canPaste}<button onclick={() => tab.paste()}>{t("Paste")}</button>{/if}
 </div>
 
 <style>

@@ -1,16 +1,16 @@
 /** What a terminal says about the command that has just ended in it. */
 import { meant } from "../../../course/checks/explain/mistyped";
 import { WORKSPACE } from "../../../course/workspace/workspace";
-import { translate } from "../../../shared/i18n/translate";
+import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
 
 export interface Remark {
     /** "folder": the student has left the folder that the editor shows. */
     kind: "slip" | "folder";
     /** May have code in backticks. */
-    text: string;
+    text: Translatable;
     /** What a click runs, and what the button says. */
     command: string;
-    action: string;
+    action: Translatable;
 }
 
 /** `leaving`: whether to say that the editor does not follow the student to another folder. */
@@ -19,18 +19,21 @@ export function remarkOn(ended: { command: string; code: number }, leaving: bool
     if (slip)
         return {
             kind: "slip",
-            text: `${translate(slip.why)} Did you mean \`${slip.command}\`?`,
+            text: sentences(slip.why, msg("Did you mean `{command}`?", { command: slip.command })),
             command: slip.command,
-            action: "Run that",
+            action: msg("Run that"),
         };
     const folder = leaving && ended.code === 0 ? leftFor(ended.command) : undefined;
     return folder === undefined
         ? undefined
         : {
               kind: "folder",
-              text: `The editor shows the files in \`${WORKSPACE}\`. What you create in \`${folder}\` does not appear there.`,
+              text: msg(
+                  "The editor shows the files in `{workspace}`. What you create in `{folder}` does not appear there.",
+                  { workspace: WORKSPACE, folder },
+              ),
               command: `cd ${WORKSPACE}`,
-              action: "Go back there",
+              action: msg("Go back there"),
           };
 }
 

@@ -2,6 +2,7 @@
 import type { ShellState } from "../../../machine/agent/shell";
 import { delay } from "../../../shared/async/abort";
 import { isAbort } from "../../../shared/errors";
+import { t } from "../../../shared/i18n/translate";
 import { isEngineStarting } from "../common/engine-start";
 import { explain } from "../common/explain";
 import { giveWay } from "../common/give-way";
@@ -92,7 +93,7 @@ export class RunQueue {
             await answered;
         } else if (this.line.text !== "") {
             this.send(SET_ASIDE);
-            this.parts.notices.say("What you had typed in the terminal is set aside. Ctrl+Y there brings it back.");
+            this.parts.notices.say(t("What you had typed in the terminal is set aside. Ctrl+Y there brings it back."));
         } else if (this.line.uncertain) this.send(SET_ASIDE);
         this.line.clear();
     }

@@ -10,6 +10,7 @@ import { Terminal, type ITheme } from "@xterm/xterm";
 import "@xterm/xterm/css/xterm.css";
 import { concatBytes, decodeText, encodeText, type Bytes } from "../../../shared/bytes/bytes";
 import { Lifetime } from "../../../shared/async/lifetime";
+import { t } from "../../../shared/i18n/translate";
 import { Composition } from "../touch/composition";
 import { onSwipe } from "../touch/swipe";
 import type { Finder } from "./finder";
@@ -147,6 +148,10 @@ export class Screen {
     set label(label: string) {
         this.element.setAttribute("role", "group");
         this.element.setAttribute("aria-label", label);
+        // The label is set again when the language changes. xterm.js reads `promptLabel` only as it opens.
+        Terminal.strings.promptLabel = t("Terminal input");
+        Terminal.strings.tooMuchOutput = t("Too much output to announce, navigate to rows manually to read");
+        this.#terminal.textarea?.setAttribute("aria-label", Terminal.strings.promptLabel);
     }
 
     get size(): { columns: number; rows: number } {

@@ -5,6 +5,8 @@ import { Signal } from "../../../shared/state/store";
 import { DrydockError, isAbort, messageOf } from "../../../shared/errors";
 import { secureContext } from "../../../shared/browser/secure-context";
 import type { Host } from "../../../shared/domain/hosts";
+import { msg } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import { hostOfTerminal, type LessonCluster } from "../../../course/format/cluster-setup/cluster";
 import type { Notices } from "../common/notices.svelte";
 import { isEngineStarting } from "../common/engine-start";
@@ -47,6 +49,7 @@ export type TerminalScreen = Pick<
     | "dark"
     | "screenReader"
     | "fontSize"
+    | "label"
 >;
 
 /** Makes a screen; xterm.js is loaded for the first one. */
@@ -146,7 +149,12 @@ export class TerminalTab {
     }
 
     get title(): string {
-        return placeOfTerminal(this.parts.cluster(), this.number) ?? `Terminal ${this.number}`;
+        return placeOfTerminal(this.parts.cluster(), this.number) ?? this.label;
+    }
+
+    /** Names no host: the screen outlasts the lesson and its hosts. */
+    get label(): string {
+        return t("Terminal {number}", { number: this.number });
     }
 
     /** undefined: it is on the VM. */
@@ -214,8 +222,8 @@ export class TerminalTab {
                     this.parts.notices,
                     new DrydockError(
                         "terminal.no-search",
-                        "The search could not be loaded.",
-                        "Check the connection, then try again.",
+                        msg("The search could not be loaded."),
+                        msg("Check the connection, then try again."),
                         { cause: thrown },
                     ),
                 ),
@@ -245,8 +253,8 @@ export class TerminalTab {
                 this.parts.notices,
                 new DrydockError(
                     "terminal.no-paste",
-                    "The browser did not let the page read the clipboard.",
-                    "Allow it in the settings for this site.",
+                    msg("The browser did not let the page read the clipboard."),
+                    msg("Allow it in the settings for this site."),
                     { cause: thrown },
                 ),
             );
@@ -399,7 +407,7 @@ export class TerminalTab {
             dark: settings.dark,
             screenReader: settings.screenReader,
             fontSize: settings.codeSize,
-            label: `Terminal ${this.number}`, // the screen outlasts the lesson and its hosts
+            label: this.label,
             wayOut: WAY_OUT,
             onData: data => this.#typed(data),
             isControlHeld: () => this.control,

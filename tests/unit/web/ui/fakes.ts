@@ -244,6 +244,7 @@ export const makeScreen: MakeScreen = async options =>
         fit: () => undefined,
         toEnd: () => void shown.push("(end)"),
         fontSize: 13,
+        label: options.label,
         press: key => options.onData(`(${key})`),
         paste: text => options.onData(text),
         text: "",

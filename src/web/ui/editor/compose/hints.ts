@@ -42,7 +42,7 @@ export class ComposeHints {
             ({ from, to, message, refused }) => ({
                 ...rangeBetween(model, from, to),
                 // a line for each sentence: the box that F8 opens does not wrap
-                message: message.replace(/(?<=[.?]) (?=[A-Z])/g, "\n"),
+                message: message.replace(/(?<=[.?]) (?=[\p{Lu}¿])|(?<=[。？])(?=.)/gu, "\n"),
                 severity: refused ? Error : Warning,
             }),
         );

@@ -2,6 +2,7 @@
 import { analyze } from "eslint-scope";
 import { latestEcmaVersion, parse } from "espree";
 import globals from "globals";
+import { t } from "../../../../shared/i18n/translate";
 import type { FindProblems, ProgramProblem } from "./problem";
 
 type Program = Parameters<typeof analyze>[0];
@@ -60,7 +61,7 @@ function undefinedNames(program: Program, sourceType: SourceType, text: string):
         return [
             {
                 kind: "name",
-                message: `Undefined name \`${name}\``,
+                message: t("Undefined name `{name}`", { name }),
                 startLineNumber: start.line,
                 startColumn: start.column + 1,
                 endLineNumber: end.line,

@@ -1,9 +1,12 @@
 <!-- Takes what is dropped anywhere on the page. Otherwise the browser would open the file in place of the machine. -->
 <script lang="ts">
     import FolderUp from "@lucide/svelte/icons/folder-up";
+    import { msg } from "../../../../shared/i18n/message";
+    import { t } from "../../../../shared/i18n/translate";
     import { COUNT_LIMIT, TOTAL_LIMIT, WORKSPACE } from "../../../../course/workspace/workspace";
     import { getWorkbench } from "../../context";
     import type { Picked } from "./picked";
+    import Rich from "../../translation/Rich.svelte";
 
     const workbench = getWorkbench();
     let over = $state(false);
@@ -45,10 +48,15 @@
     <div class="zone" role="presentation" ondragleave={() => (over = false)} onpointermove={() => (over = false)}>
         <div class="words">
             <FolderUp size={28} aria-hidden="true" />
-            <strong>Drop a folder, a zip or files</strong>
+            <strong>{t("Drop a folder, a zip or files")}</strong>
             <span
-                >They go into <code>{WORKSPACE}</code>. Up to {COUNT_LIMIT.toLocaleString("en")} files and {TOTAL_LIMIT >>
-                    20} MB.</span
+                ><Rich
+                    text={msg("They go into <code>{folder}</code>. Up to {files, number} files and {megabytes} MB.", {
+                        folder: WORKSPACE,
+                        files: COUNT_LIMIT,
+                        megabytes: TOTAL_LIMIT >> 20,
+                    })}
+                /></span
             >
         </div>
     </div>

@@ -1,5 +1,6 @@
 /** What the browser hands over after a drop or a file dialog, as entries. */
 import { DrydockError } from "../../../../shared/errors";
+import { msg } from "../../../../shared/i18n/message";
 import { isWanted, type Incoming } from "../../../../course/workspace/transfer/incoming";
 
 /** A dropped folder is an entry. The files of a chosen folder come as a list, each with its path. */
@@ -35,8 +36,10 @@ const readable = <T>(path: string, reading: Promise<T>): Promise<T> =>
     reading.catch((cause: unknown) => {
         throw new DrydockError(
             "transfer.unreadable",
-            `The browser could not read "${path}".`,
-            "Nothing was added. Check that it is not a link and that you may read it, or add the project as a zip.",
+            msg('The browser could not read "{path}".', { path }),
+            msg(
+                "Nothing was added. Check that it is not a link and that you may read it, or add the project as a zip.",
+            ),
             { cause },
         );
     });

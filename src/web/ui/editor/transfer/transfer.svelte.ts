@@ -1,10 +1,12 @@
+import { msg, type Message } from "../../../../shared/i18n/message";
+import { t } from "../../../../shared/i18n/translate";
 import { explain } from "../../common/explain";
 import type { Sandbox } from "../../sandbox";
 import type * as Actions from "./actions";
 import type { Picked } from "./picked";
 
 export interface TransferProgress {
-    label: string;
+    label: Message;
     /** In files; `total` is 0 until they are counted. */
     done: number;
     total: number;
@@ -28,16 +30,19 @@ export class Transfer {
     /** Files, folders, or one zip, which is extracted. `folder`: where loose files go. */
     async add(picked: readonly Picked[], folder = ""): Promise<void> {
         if (picked.length > 0)
-            await this.#run("Adding files", (actions, parts) => actions.addPicked(parts, picked, folder));
+            await this.#run(msg("Adding files"), (actions, parts) => actions.addPicked(parts, picked, folder));
     }
 
     download(): Promise<void> {
-        return this.#run("Creating the zip", (actions, parts) => actions.download(parts));
+        return this.#run(msg("Creating the zip"), (actions, parts) => actions.download(parts));
     }
 
-    async #run(label: string, work: (actions: typeof Actions, parts: Actions.TransferParts) => Promise<void>) {
+    async #run(label: Message, work: (actions: typeof Actions, parts: Actions.TransferParts) => Promise<void>) {
         const parts = this.parts();
-        if (this.#progress) return parts.notices.say(`${this.#progress.label} is not done yet. Try again after that.`);
+        if (this.#progress)
+            return parts.notices.say(
+                t("{task} is not done yet. Try again after that.", { task: this.#progress.label }),
+            );
         const onProgress = (done: number, total: number) => void (this.#progress = { label, done, total });
         onProgress(0, 0);
         try {
