@@ -2,7 +2,9 @@
  * "Expected … / Found …" below the sentence of a failed check. It helps only where the two are values of one thing that a
  * student can lay side by side, and where the sentence does not name both already.
  */
+import type { Translatable } from "../../shared/i18n/message";
 import type { CheckResult } from "./check";
+import { textsOf } from "./outcome";
 
 export const comparable: ReadonlySet<string> = new Set([
     "container.wrong-image",
@@ -31,9 +33,11 @@ export const comparable: ReadonlySet<string> = new Set([
     "service.wrong-replicas",
 ]);
 
-export function comparison(result: CheckResult): { expected: string; found: string } | undefined {
+export function comparison(result: CheckResult): { expected: Translatable; found: Translatable } | undefined {
     if (result.status !== "fail" || !comparable.has(result.code)) return undefined;
     const { message, expected, found } = result;
     const said = (value: string) => value.split(/[\s`=]+/).every(word => message.includes(word));
-    return said(expected) && said(found) ? undefined : { expected, found };
+    if (said(expected) && said(found)) return undefined;
+    const texts = textsOf(result);
+    return { expected: texts.expected, found: texts.found };
 }

@@ -1,5 +1,7 @@
 /** What a student reads of a step's results: about one object, one verdict, and no sentence twice. */
+import { msg, sentences } from "../../../shared/i18n/message";
 import type { ExpectationResult } from "../check";
+import { reworded, textsOf } from "../outcome";
 
 const containers = ["container", "compose", "service"];
 /** Kinds that ask what runs in a container. Behind the wrong one, or none, their answers are chance. */
@@ -26,7 +28,7 @@ export function verdicts(results: readonly ExpectationResult[]): ExpectationResu
 function withAnswer(one: ExpectationResult): ExpectationResult {
     const { result } = one;
     if (result.status !== "fail" || result.code !== "answer.wrong") return one;
-    const given = `"${result.found}"`;
-    if (result.message.startsWith(given)) return one;
-    return { ...one, result: { ...result, message: `You answered ${given}. ${result.message}` } };
+    if (result.message.startsWith(`"${result.found}"`)) return one;
+    const { found, message } = textsOf(result);
+    return { ...one, result: reworded(result, sentences(msg('You answered "{answer}".', { answer: found }), message)) };
 }

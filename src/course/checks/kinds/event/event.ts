@@ -5,7 +5,8 @@ import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { eventAdvice, eventInWords } from "./words";
 import { count, pairs, text } from "../../fields";
 import { sameImage } from "../../../../shared/domain/image-reference";
-import { failer, pass, spoken, times } from "../../outcome";
+import { list, msg, sentences, type Message } from "../../../../shared/i18n/message";
+import { failer, pass } from "../../outcome";
 import { imageDetails } from "../../inspect/look";
 import { samePath } from "../../inspect/paths";
 import { idOfTag } from "../../inspect/same-image";
@@ -38,7 +39,7 @@ export const event: CheckKind<EventSpec> = {
     summary: "Something the engine reported in this step, as `docker events` shows it.",
     schema,
     failures,
-    describe: spec => `that ${eventInWords(spec)}`,
+    describe: spec => msg("that {event}", { event: eventInWords(spec) }, "what a check looks for"),
     run,
 };
 
@@ -51,12 +52,15 @@ async function run(spec: EventSpec, context: CheckContext): Promise<CheckResult>
     const fitting = alike.filter(one => agrees(one));
     const now = fitting.filter(one => one.time > context.began);
     const expected = eventInWords(spec);
-    if (now.length >= often) return pass(`${capital(expected)}.`);
+    if (now.length >= often) return pass(msg("This has happened: {event}.", { event: expected }));
     if (now.length > 0)
         return fail("event.too-few", {
-            message: `${capital(expected)}, ${times(now.length)} so far. It needs to happen ${times(often)} in this step, so do it again.`,
-            expected: times(often),
-            found: times(now.length),
+            message: msg(
+                "This has happened {found, plural, =1 {once} =2 {twice} other {# times}} so far: {event}. It needs to happen {wanted, plural, =1 {once} =2 {twice} other {# times}} in this step, so do it again.",
+                { found: now.length, event: expected, wanted: often },
+            ),
+            expected: howOften(often),
+            found: howOften(now.length),
         });
     const advice = eventAdvice(spec);
     const ended = context.events.findLast(
@@ -65,33 +69,45 @@ async function run(spec: EventSpec, context: CheckContext): Promise<CheckResult>
     if (spec.type === "container" && spec.action === "stop" && ended) {
         const name = ended.attributes["name"] ?? "";
         return fail("event.other-way", {
-            message: `The container ${name} has exited, but not by \`docker stop\`, which gives its process time to shut down. Start it again with \`docker start ${name}\`, then run \`docker stop ${name}\`.`,
+            message: msg(
+                "The container {name} has exited, but not by `docker stop`, which gives its process time to shut down. Start it again with `docker start {name}`, then run `docker stop {name}`.",
+                { name },
+            ),
             expected,
-            found: "it exited for another reason",
+            found: msg("it exited for another reason"),
         });
     }
     if (fitting.length > 0)
         return fail("event.earlier", {
-            message: `${capital(expected)}, but before this step began. Do it again now.${advice}`,
-            expected: `${expected}, in this step`,
-            found: "only earlier",
+            message: sentences(
+                msg("This happened before this step began: {event}. Do it again now.", { event: expected }),
+                advice,
+            ),
+            expected: msg("{event}, in this step", { event: expected }),
+            found: msg("only earlier"),
         });
     const last = alike.findLast(one => one.time > context.began);
     if (!last)
         return fail("event.never", {
-            message: `This has not happened yet in this step: ${expected}.${advice}`,
+            message: sentences(msg("This has not happened yet in this step: {event}.", { event: expected }), advice),
             expected,
-            found: "it has not happened in this step",
+            found: msg("it has not happened in this step"),
         });
-    const found = Object.fromEntries(Object.keys(attributes).map(key => [key, last.attributes[key] ?? "none"]));
+    const found = Object.fromEntries(Object.keys(attributes).map(key => [key, last.attributes[key] ?? "<none>"]));
     return fail("event.other", {
-        message: `${capital(eventInWords({ ...spec, attributes: found }))}, but this step expects something else: ${expected}.${advice}`,
+        message: sentences(
+            msg("This has happened: {found}. But this step expects something else: {event}.", {
+                found: eventInWords({ ...spec, attributes: found }),
+                event: expected,
+            }),
+            advice,
+        ),
         expected,
-        found: spoken(Object.entries(found).map(([key, value]) => `${key}: ${value}`)),
+        found: list(Object.entries(found).map(([key, value]) => `${key}: ${value}`)),
     });
 }
 
-const capital = (words: string) => words.charAt(0).toUpperCase() + words.slice(1);
+const howOften = (count: number): Message => msg("{count, plural, =1 {once} =2 {twice} other {# times}}", { count });
 
 /** An exec's action carries its command line: "exec_create: python --version". */
 const isAction = (one: DockerEvent, type: string, action: string) =>

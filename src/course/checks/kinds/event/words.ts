@@ -1,5 +1,5 @@
 /** The engine's events in words: "the container clock was stopped". */
-import { spoken } from "../../outcome";
+import { list, msg, type Message } from "../../../../shared/i18n/message";
 
 interface Happening {
     type: string;
@@ -8,80 +8,85 @@ interface Happening {
 }
 
 /** What was done, by the engine's word for it, and the command that does it; NAME stands last if it is left out. */
-const doings: Record<string, Record<string, [done: string, command?: string]>> = {
+const doings: Record<string, Record<string, [done: (subject: Message) => Message, command?: string]>> = {
     container: {
-        create: ["was created", "run"],
-        start: ["was started", "start"],
-        restart: ["was restarted", "restart"],
-        stop: ["was stopped", "stop"],
-        kill: ["received a signal", "kill"],
-        die: ["exited", "stop"],
-        destroy: ["was removed", "rm -f"],
-        pause: ["was paused", "pause"],
-        unpause: ["was resumed", "unpause"],
-        rename: ["was renamed", "rename NAME NEW_NAME"],
-        oom: ["ran out of memory"],
-        exec_create: ["ran another command", "exec NAME COMMAND"],
-        exec_start: ["ran another command", "exec NAME COMMAND"],
-        "health_status: healthy": ["became healthy"],
-        "health_status: unhealthy": ["became unhealthy"],
+        create: [container => msg("{container} was created", { container }), "run"],
+        start: [container => msg("{container} was started", { container }), "start"],
+        restart: [container => msg("{container} was restarted", { container }), "restart"],
+        stop: [container => msg("{container} was stopped", { container }), "stop"],
+        kill: [container => msg("{container} received a signal", { container }), "kill"],
+        die: [container => msg("{container} exited", { container }), "stop"],
+        destroy: [container => msg("{container} was removed", { container }), "rm -f"],
+        pause: [container => msg("{container} was paused", { container }), "pause"],
+        unpause: [container => msg("{container} was resumed", { container }), "unpause"],
+        rename: [container => msg("{container} was renamed", { container }), "rename NAME NEW_NAME"],
+        oom: [container => msg("{container} ran out of memory", { container })],
+        exec_create: [container => msg("{container} ran another command", { container }), "exec NAME COMMAND"],
+        exec_start: [container => msg("{container} ran another command", { container }), "exec NAME COMMAND"],
+        "health_status: healthy": [container => msg("{container} became healthy", { container })],
+        "health_status: unhealthy": [container => msg("{container} became unhealthy", { container })],
     },
     image: {
-        pull: ["was pulled", "pull"],
-        push: ["was pushed", "push"],
-        tag: ["got a name", "tag NAME NEW_NAME"],
-        untag: ["lost a name", "rmi"],
-        delete: ["was removed", "rmi"],
-        save: ["was saved to a file", "save -o FILE NAME"],
-        load: ["was loaded from a file", "load -i FILE"],
+        pull: [image => msg("{image} was pulled", { image }), "pull"],
+        push: [image => msg("{image} was pushed", { image }), "push"],
+        tag: [image => msg("{image} got a name", { image }), "tag NAME NEW_NAME"],
+        untag: [image => msg("{image} lost a name", { image }), "rmi"],
+        delete: [image => msg("{image} was removed", { image }), "rmi"],
+        save: [image => msg("{image} was saved to a file", { image }), "save -o FILE NAME"],
+        load: [image => msg("{image} was loaded from a file", { image }), "load -i FILE"],
     },
     network: {
-        create: ["was created", "network create"],
-        connect: ["got a container", "network connect NAME CONTAINER"],
-        disconnect: ["lost a container", "network disconnect NAME CONTAINER"],
-        destroy: ["was removed", "network rm"],
+        create: [network => msg("{network} was created", { network }), "network create"],
+        connect: [network => msg("{network} got a container", { network }), "network connect NAME CONTAINER"],
+        disconnect: [network => msg("{network} lost a container", { network }), "network disconnect NAME CONTAINER"],
+        destroy: [network => msg("{network} was removed", { network }), "network rm"],
     },
     volume: {
-        create: ["was created", "volume create"],
-        mount: ["was mounted"],
-        unmount: ["was unmounted"],
-        destroy: ["was removed", "volume rm"],
+        create: [volume => msg("{volume} was created", { volume }), "volume create"],
+        mount: [volume => msg("{volume} was mounted", { volume })],
+        unmount: [volume => msg("{volume} was unmounted", { volume })],
+        destroy: [volume => msg("{volume} was removed", { volume }), "volume rm"],
     },
 };
 
 const SERVICE = "com.docker.compose.service";
 
-/** "a container of the service web ended with exit code 137" */
-export function eventInWords({ type, action, attributes = {} }: Happening): string {
-    const { name, image, exitCode, [SERVICE]: service, ...others } = attributes;
-    const which = [
-        name === undefined ? `${type === "image" ? "an" : "a"} ${type}` : `the ${type} ${name}`,
-        image === undefined ? "" : `from ${image}`,
-        service === undefined ? "" : `of the service ${service}`,
-    ];
-    const done = doings[type]?.[action]?.[0] ?? `reported "${action}"`;
-    const rest = Object.entries(others).map(([key, value]) => `${key} ${value}`);
-    return [
-        ...which,
-        done,
-        exitCode === undefined ? "" : `with exit code ${exitCode}`,
-        rest.length > 0 ? `with ${spoken(rest)}` : "",
-    ]
-        .filter(part => part !== "")
-        .join(" ");
+function subjectOf(type: string, name: string | undefined): Message {
+    if (type === "container") return name === undefined ? msg("a container") : msg("the container {name}", { name });
+    if (type === "image") return name === undefined ? msg("an image") : msg("the image {name}", { name });
+    if (type === "network") return name === undefined ? msg("a network") : msg("the network {name}", { name });
+    if (type === "volume") return name === undefined ? msg("a volume") : msg("the volume {name}", { name });
+    return name === undefined
+        ? msg("a {type}", { type }, "Docker object")
+        : msg("the {type} {name}", { type, name }, "Docker object");
 }
 
-const SEE_INSTRUCTIONS = " The step's instructions explain how to make that happen.";
+/** A clause: "a container of the service web exited with exit code 137" */
+export function eventInWords({ type, action, attributes = {} }: Happening): Message {
+    const { name, image, exitCode, [SERVICE]: service, ...others } = attributes;
+    let object = subjectOf(type, name);
+    if (image !== undefined) object = msg("{object} from {image}", { object, image });
+    if (service !== undefined) object = msg("{object} of the service {service}", { object, service });
+    let event = doings[type]?.[action]?.[0](object) ?? msg('{object} reported "{action}"', { object, action });
+    if (exitCode !== undefined) event = msg("{event} with exit code {code}", { event, code: exitCode });
+    const rest = Object.entries(others).map(([key, value]) => `${key} ${value}`);
+    return rest.length > 0 ? msg("{event} with {attributes}", { event, attributes: list(rest) }) : event;
+}
+
+const SEE_INSTRUCTIONS = msg("The step's instructions explain how to make that happen.");
 
 /** `docker start` helps only if the container exists. */
-function startAdvice(name: string | undefined, image: string | undefined): string {
+function startAdvice(name: string | undefined, image: string | undefined): Message {
     if (name !== undefined)
-        return ` Run \`docker start ${name}\`, or \`docker run --name ${name} ${image ?? "IMAGE"}\` if it does not exist yet.`;
-    return image === undefined ? SEE_INSTRUCTIONS : ` Run \`docker run ${image}\`.`;
+        return msg("Run `docker start {name}`, or `docker run --name {name} {image}` if it does not exist yet.", {
+            name,
+            image: image ?? "IMAGE",
+        });
+    return image === undefined ? SEE_INSTRUCTIONS : msg("Run {command}.", { command: `\`docker run ${image}\`` });
 }
 
-/** How to make it happen, a sentence after a space. */
-export function eventAdvice({ type, action, attributes = {} }: Happening): string {
+/** How to make it happen. */
+export function eventAdvice({ type, action, attributes = {} }: Happening): Message {
     const command = doings[type]?.[action]?.[1];
     if (command === undefined || command === "run") return SEE_INSTRUCTIONS;
     const { name, image, [SERVICE]: service } = attributes;
@@ -89,6 +94,8 @@ export function eventAdvice({ type, action, attributes = {} }: Happening): strin
     const typed = (name: string) =>
         `\`docker ${/\b(NAME|FILE)\b/.test(command) ? command.replace(/\bNAME\b/, name) : `${command} ${name}`}\``;
     return name === undefined && service !== undefined
-        ? ` \`docker compose ps\` shows the names of its containers. Run ${typed("NAME")} with one of them.`
-        : ` Run ${typed(name ?? "NAME")}.`;
+        ? msg("`docker compose ps` shows the names of its containers. Run {command} with one of them.", {
+              command: typed("NAME"),
+          })
+        : msg("Run {command}.", { command: typed(name ?? "NAME") });
 }

@@ -3,10 +3,11 @@
  * and `labctl check` judges the record, so the verdict does not hang on what a terminal showed.
  */
 import * as v from "valibot";
+import { authored, list, msg, sentences, type Message, type Translatable } from "../../../../shared/i18n/message";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { count, flag, text } from "../../fields";
 import { type Deed, deedSchema, isKind, readCluster, type Judgement, type Verdict } from "./record";
-import { type Fail, failer, lastLines, pass, spoken } from "../../outcome";
+import { type Fail, failer, lastLines, pass } from "../../outcome";
 import { runningContainer } from "../../inspect/run-in";
 
 const schema = v.strictObject({
@@ -65,23 +66,23 @@ const places = { none: "history.no-container", stopped: "history.not-running" } 
 const questions = {
     stale: {
         good: false,
-        fine: ["history.not-stale", "No read missed a write that was confirmed before it."],
-        broken: ["history.stale", "A read missed a write that was confirmed before it."],
+        fine: ["history.not-stale", msg("No read missed a write that was confirmed before it.")],
+        broken: ["history.stale", msg("A read missed a write that was confirmed before it.")],
     },
     lost: {
         good: false,
-        fine: ["history.not-lost", "No confirmed write is lost."],
-        broken: ["history.lost", "A confirmed write is lost."],
+        fine: ["history.not-lost", msg("No confirmed write is lost.")],
+        broken: ["history.lost", msg("A confirmed write is lost.")],
     },
     linearizable: {
         good: true,
-        fine: ["history.linearizable", "A single copy could have given all the responses."],
-        broken: ["history.not-linearizable", "A single copy could not have given these responses."],
+        fine: ["history.linearizable", msg("A single copy could have given all the responses.")],
+        broken: ["history.not-linearizable", msg("A single copy could not have given these responses.")],
     },
     converged: {
         good: true,
-        fine: ["history.converged", "All nodes have the same versions."],
-        broken: ["history.not-converged", "The nodes have different versions."],
+        fine: ["history.converged", msg("All nodes have the same versions.")],
+        broken: ["history.not-converged", msg("The nodes have different versions.")],
     },
 } as const;
 type Question = keyof typeof questions;
@@ -98,41 +99,73 @@ export const history: CheckKind<HistorySpec> = {
     run,
 };
 
-function describe(spec: HistorySpec): string {
-    const wanted = [
+const wishes = (spec: HistorySpec): Translatable =>
+    list([
         ...asked(spec).map(question => wish(question, spec)),
         ...(spec.moved ? [movedWords(spec.moved)] : []),
         ...(spec.holds ?? []).map(deedWords),
-    ];
-    return `${spoken(wanted)} in the history${spec.key === undefined ? "" : ` of ${spec.key}`}`;
+    ]);
+
+function describe(spec: HistorySpec): Translatable {
+    const wanted = wishes(spec);
+    return spec.key === undefined
+        ? msg("{wanted} in the history", { wanted })
+        : msg("{wanted} in the history of {key}", { wanted, key: spec.key });
 }
 
-const wish = (question: Question, spec: HistorySpec): string =>
+const wish = (question: Question, spec: HistorySpec): Message =>
     ({
-        stale: spec.stale ? "a stale read" : "no stale read",
-        lost: spec.lost ? "a lost write" : "no lost write",
+        stale: spec.stale ? msg("a stale read") : msg("no stale read"),
+        lost: spec.lost ? msg("a lost write") : msg("no lost write"),
         linearizable: spec.linearizable
-            ? "responses that a single copy could give"
-            : "responses that no single copy could give",
-        converged: spec.converged ? "the same copies on all nodes" : "copies that differ",
+            ? msg("responses that a single copy could give")
+            : msg("responses that no single copy could give"),
+        converged: spec.converged ? msg("the same copies on all nodes") : msg("copies that differ"),
     })[question];
 
-const movedWords = ({ least, most }: NonNullable<HistorySpec["moved"]>) =>
-    `${[least === undefined ? "" : `at least ${least}`, most === undefined ? "" : `at most ${most}`].filter(Boolean).join(" and ")} moved copies`;
+function movedWords({ least, most }: NonNullable<HistorySpec["moved"]>): Message {
+    if (most === undefined)
+        return msg("{least, plural, one {at least # moved copy} other {at least # moved copies}}", {
+            least: least ?? 0,
+        });
+    if (least === undefined)
+        return msg("{most, plural, one {at most # moved copy} other {at most # moved copies}}", { most });
+    return msg("at least {least} and at most {most} moved copies", { least, most });
+}
+
+const operations = (count: number): Record<Deed["kind"], Record<NonNullable<Deed["outcome"]>, Message>> => ({
+    put: {
+        done: msg("{count, plural, one {a confirmed write} other {# confirmed writes}}", { count }),
+        refused: msg("{count, plural, one {a refused write} other {# refused writes}}", { count }),
+        unknown: msg("{count, plural, one {a write} other {# writes}}", { count }),
+    },
+    get: {
+        done: msg("{count, plural, one {a confirmed read} other {# confirmed reads}}", { count }),
+        refused: msg("{count, plural, one {a refused read} other {# refused reads}}", { count }),
+        unknown: msg("{count, plural, one {a read} other {# reads}}", { count }),
+    },
+    delete: {
+        done: msg("{count, plural, one {a confirmed deletion} other {# confirmed deletions}}", { count }),
+        refused: msg("{count, plural, one {a refused deletion} other {# refused deletions}}", { count }),
+        unknown: msg("{count, plural, one {a deletion} other {# deletions}}", { count }),
+    },
+    append: {
+        done: msg("{count, plural, one {a confirmed append} other {# confirmed appends}}", { count }),
+        refused: msg("{count, plural, one {a refused append} other {# refused appends}}", { count }),
+        unknown: msg("{count, plural, one {an append} other {# appends}}", { count }),
+    },
+});
 
 /** "a confirmed write of `price` at a", "2 refused reads" */
-function deedWords({ kind, key, node, outcome, missing, count = 1 }: Deed): string {
-    const one = { put: "write", get: "read", delete: "deletion", append: "append" }[kind];
-    const how = { done: "confirmed ", refused: "refused ", unknown: "" }[outcome ?? "unknown"];
-    return [
-        count > 1 ? `${count}` : `${how}${one}`.startsWith("a") ? "an" : "a",
-        `${how}${one}${count > 1 ? "s" : ""}`,
-        key && `${kind === "append" ? "to" : "of"} \`${key}\``,
-        node && `at ${node}`,
-        missing && `without ${missing}`,
-    ]
-        .filter(Boolean)
-        .join(" ");
+function deedWords({ kind, key, node, outcome = "unknown", missing, count = 1 }: Deed): Message {
+    let operation = operations(count)[kind][outcome];
+    if (key)
+        operation =
+            kind === "append"
+                ? msg("{operation} to `{key}`", { operation, key })
+                : msg("{operation} of `{key}`", { operation, key });
+    if (node) operation = msg("{operation} at {node}", { operation, node });
+    return missing ? msg("{operation} without {node}", { operation, node: missing }) : operation;
 }
 
 async function run(spec: HistorySpec, context: CheckContext): Promise<CheckResult> {
@@ -141,9 +174,9 @@ async function run(spec: HistorySpec, context: CheckContext): Promise<CheckResul
     const cluster = readCluster(context, place);
     const silence = (problem: string) =>
         fail("history.no-answer", {
-            message: "The node did not return its history. If it has just started, wait a moment and check again.",
+            message: msg("The node did not return its history. If it has just started, wait a moment and check again."),
             expected: describe(spec),
-            found: "no response",
+            found: msg("no response"),
             excerpt: lastLines(problem),
         });
 
@@ -162,9 +195,14 @@ async function run(spec: HistorySpec, context: CheckContext): Promise<CheckResul
             ).length;
             if (found < (deed.count ?? 1))
                 return fail("history.missing", {
-                    message: deed.why ?? `The nodes have no record of ${deedWords({ ...deed, key })}.`,
+                    message:
+                        deed.why === undefined
+                            ? msg("The nodes have no record of {operation}.", {
+                                  operation: deedWords({ ...deed, key }),
+                              })
+                            : authored(deed.why),
                     expected: deedWords({ ...deed, key }),
-                    found: found === 0 ? "none" : `${found} of ${deed.count ?? 1}`,
+                    found: found === 0 ? msg("none") : msg("{found} of {wanted}", { found, wanted: deed.count ?? 1 }),
                 });
         }
     }
@@ -182,12 +220,15 @@ async function run(spec: HistorySpec, context: CheckContext): Promise<CheckResul
         const { least = 0, most = Infinity } = spec.moved;
         if (moved < least || moved > most)
             return fail("history.moved", {
-                message: `The nodes have moved ${moved === 0 ? "no copies" : moved === 1 ? "one copy" : `${moved} copies`}. This step asks for ${movedWords(spec.moved)}.`,
+                message: msg(
+                    "{moved, plural, =0 {The nodes have moved no copies.} one {The nodes have moved one copy.} other {The nodes have moved # copies.}} This step asks for {wanted}.",
+                    { moved, wanted: movedWords(spec.moved) },
+                ),
                 expected: movedWords(spec.moved),
                 found: `${moved}`,
             });
     }
-    return pass(`The history shows ${describe(spec).replace(/ in the history.*/, "")}.`);
+    return pass(msg("The history shows {wanted}.", { wanted: wishes(spec) }));
 }
 
 /** Why the nodes' answer to a question is not the wanted one. */
@@ -201,14 +242,28 @@ function disagreement(question: Question, spec: HistorySpec, { verdicts, silent 
     if (answer === "unknown")
         return fail("history.unknown", {
             ...failure,
-            message: `${silent.length > 0 ? `${spoken(silent)} cannot be reached` : "Too much happened at once"}, so the history cannot be checked. Make sure that all nodes are running and connected, then check again.`,
-            found: "unknown",
+            message: sentences(
+                silent.length > 0
+                    ? msg(
+                          "{count, plural, one {{nodes} cannot be reached} other {{nodes} cannot be reached}}, so the history cannot be checked.",
+                          { count: silent.length, nodes: list(silent) },
+                      )
+                    : msg("Too much happened at once, so the history cannot be checked."),
+                msg("Make sure that all nodes are running and connected, then check again."),
+            ),
+            found: msg("unknown"),
         });
     const [code, sentence] = answer === "fine" ? fine : broken;
     const [first] = findingsOf(verdict, spec.key);
     return fail(code, {
         ...failure,
-        message: `${sentence} ${first ?? `This step asks for ${wish(question, spec)}.`} The step's instructions explain how to ${answer === "fine" ? "make that happen" : "avoid that"}.`,
+        message: sentences(
+            sentence,
+            first ?? msg("This step asks for {wanted}.", { wanted: wish(question, spec) }),
+            answer === "fine"
+                ? msg("The step's instructions explain how to make that happen.")
+                : msg("The step's instructions explain how to avoid that."),
+        ),
         found: sentence,
     });
 }

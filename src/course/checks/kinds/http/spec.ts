@@ -1,5 +1,6 @@
 /** What an `http` check asks for, and what came back. */
 import * as v from "valibot";
+import type { Translatable } from "../../../../shared/i18n/message";
 import { flag, pairs, pattern, patterns, port, texts, wanted } from "../../fields";
 import { LONGEST_WAIT_SECONDS } from "../../limits";
 
@@ -58,4 +59,4 @@ export interface Answer {
  * "refused": nothing listens. "broken": the connection was accepted, but the answer was not HTTP. "silent": no answer
  * within the limit.
  */
-export type NoAnswer = { problem: "refused" | "broken" | "silent"; words: string };
+export type NoAnswer = { problem: "refused" | "broken" | "silent"; words: Translatable };

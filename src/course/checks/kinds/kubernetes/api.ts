@@ -1,6 +1,7 @@
 /** Reads one namespace of Kubernetes' API. */
 import { decodeText, readAll } from "../../../../shared/bytes/bytes";
-import { DrydockError, messageOf } from "../../../../shared/errors";
+import { DrydockError, textOf } from "../../../../shared/errors";
+import { msg, type Translatable } from "../../../../shared/i18n/message";
 import { kubernetesSocket } from "../../../../machine/guest/cluster-access/kubernetes-api";
 import type { CheckContext } from "../../check";
 import { firstLines, lastLines, shellWords } from "../../outcome";
@@ -8,8 +9,8 @@ import { isTerminating, resources, type ApiObject, type Kind } from "./objects";
 
 export const NO_ANSWER = "kubernetes.no-answer";
 
-const noAnswer = (words: string, cause?: unknown) =>
-    new DrydockError(NO_ANSWER, words, "Wait a moment, then check again.", { cause });
+const noAnswer = (words: Translatable, cause?: unknown) =>
+    new DrydockError(NO_ANSWER, words, msg("Wait a moment, then check again."), { cause });
 
 /** Bytes. A Pod takes about 5 kB. */
 const replyLimit = 16 << 20;
@@ -79,12 +80,12 @@ export class Api {
         const { status, text } = await this.#ask(path);
         if (status === 200) return JSON.parse(text) as T;
         if (status === 404) return undefined;
-        const words = firstLines(text) || `status ${status}`;
+        const words = firstLines(text) || msg("status {status}", { status });
         if (status >= 500 || status === 429) throw noAnswer(words);
         throw new DrydockError(
             "kubernetes.refused",
-            `Kubernetes rejected the check's request: ${words}`,
-            "Tell the lesson's author.",
+            msg("Kubernetes rejected the check's request: {reason}", { reason: words }),
+            msg("Tell the lesson's author."),
         );
     }
 
@@ -103,7 +104,7 @@ export class Api {
             const code = thrown instanceof DrydockError ? thrown.code : "";
             // the machine is gone, not the cluster
             if (code === "agent.gone" || code === "agent.silent" || code.startsWith("vm.")) throw thrown;
-            throw noAnswer(messageOf(thrown), thrown);
+            throw noAnswer(textOf(thrown), thrown);
         }
     }
 }

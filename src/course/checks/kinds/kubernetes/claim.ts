@@ -1,4 +1,5 @@
 /** Why a PersistentVolumeClaim has no volume. */
+import { msg, sentences } from "../../../../shared/i18n/message";
 import { transient, type Problem } from "../../within";
 import type { Api } from "./api";
 import { fail } from "./failures";
@@ -13,13 +14,15 @@ export async function claimProblem(claim: ApiObject, api: Api): Promise<Problem 
     const unused = event?.reason === "WaitForFirstConsumer" && !(await api.list("Pod")).some(mounts);
     const stuck = phase === "Lost" || /Failed|Mismatch/.test(event?.reason ?? "");
     const advice = unused
-        ? "It gets one only when a Pod mounts it: create that Pod."
+        ? msg("It gets one only when a Pod mounts it: create that Pod.")
         : stuck
-          ? `Compare its class, size and access modes in ${api.kubectl("describe", "pvc", name)} with \`kubectl get storageclass,pv\`.`
-          : `Wait a moment; ${api.kubectl("describe", "pvc", name)} shows its progress.`;
+          ? msg("Compare its class, size and access modes in {command} with `kubectl get storageclass,pv`.", {
+                command: api.kubectl("describe", "pvc", name),
+            })
+          : msg("Wait a moment; {command} shows its progress.", { command: api.kubectl("describe", "pvc", name) });
     return transient(
         fail("kubernetes.unbound", {
-            message: `The PersistentVolumeClaim ${name} has no volume. ${advice}`,
+            message: sentences(msg("The PersistentVolumeClaim {name} has no volume.", { name }), advice),
             expected: "Bound",
             found: phase,
             excerpt: event?.message,

@@ -1,5 +1,7 @@
 /** The check kind `kubernetes`: an object of the lesson's cluster, its fields, and whether it works. */
 import { DrydockError } from "../../../../shared/errors";
+import { msg, sentences, type Translatable } from "../../../../shared/i18n/message";
+import { inEnglish } from "../../../../shared/i18n/translate";
 import type { CheckKind } from "../../check";
 import { pass } from "../../outcome";
 import { gravest, poll, transient, withinLimit, type Finding, type Problem } from "../../within";
@@ -20,26 +22,33 @@ export const kubernetes: CheckKind<KubernetesSpec> = {
     schema,
     failures: kubernetesFailures,
     describe,
-    about: subjectOf,
+    about: spec => inEnglish(subjectOf(spec)),
     limit: withinLimit,
     run: (spec, context) =>
         poll(spec.within, context.signal, () => look(spec, new Api(context, spec.namespace)).catch(noCluster)),
 };
 
-function describe(spec: KubernetesSpec): string {
+function describe(spec: KubernetesSpec): Translatable {
     const { exists, name, image, replicas } = spec;
-    if (exists === false) return `no ${subjectOf(spec)}`;
-    return `${name === undefined ? "a" : "the"} ${subjectOf(spec)}${image === undefined ? "" : ` from ${image}`}${replicas === undefined ? "" : ` (${podCount(replicas)})`}`;
+    const object = subjectOf(spec);
+    if (exists === false) return msg("no {object}", { object }, "Kubernetes object");
+    const one =
+        name === undefined
+            ? msg("a {object}", { object }, "Kubernetes object")
+            : msg("the {object}", { object }, "Kubernetes object");
+    const made = image === undefined ? one : msg("{object} from {image}", { object: one, image });
+    return replicas === undefined ? made : msg("{object} ({pods})", { object: made, pods: podCount(replicas) });
 }
 
 function noCluster(thrown: unknown): Problem {
     if (!(thrown instanceof DrydockError) || thrown.code !== NO_ANSWER) throw thrown;
     return transient(
         fail("kubernetes.no-cluster", {
-            message:
+            message: msg(
                 "Kubernetes is not responding. Wait until `kubectl get nodes` works, because it may be starting. Its logs are in /var/log/kubernetes.",
-            expected: "a running cluster",
-            found: "no answer",
+            ),
+            expected: msg("a running cluster"),
+            found: msg("no answer"),
             excerpt: thrown.message,
         }),
     );
@@ -54,11 +63,11 @@ async function look(spec: KubernetesSpec, api: Api): Promise<Finding> {
     const objects = all.filter(one => !isTerminating(one));
     if (spec.exists === false) {
         const left = objects[0] ?? all[0];
-        return left ? stillThere(spec, left, api) : pass(`There is no ${subjectOf(spec)}.`);
+        return left ? stillThere(spec, left, api) : pass(msg("There is no {object}.", { object: subjectOf(spec) }));
     }
     if (objects.length === 0 && !(kind === "Pod" && spec.replicas === 0)) return missing(spec, api);
     const problem = kind === "Pod" ? await problemOfPods(spec, objects, api) : await problemOfEach(spec, objects, api);
-    return problem ?? pass(`Found ${describe(spec)}.`);
+    return problem ?? pass(msg("Found {object}.", { object: describe(spec) }));
 }
 
 const settingsProblem = (spec: KubernetesSpec, object: ApiObject, api: Api): Problem | undefined =>
@@ -95,9 +104,20 @@ async function readyProblem(kind: Kind, object: ApiObject, api: Api): Promise<Pr
 
 function matchProblem(spec: KubernetesSpec, found: number, api: Api): Problem | undefined {
     if (spec.replicas === undefined || found === spec.replicas) return undefined;
+    const { kind, selector } = spec;
+    const pods = podCount(spec.replicas);
+    const wanted =
+        kind === "Service"
+            ? msg("{pods} behind the {service}", { pods, service: subjectOf(spec) })
+            : selector === undefined
+              ? pods
+              : msg("{pods} with the labels {selector}", { pods, selector });
     return fail("kubernetes.wrong-replicas", {
-        message: `This step asks for ${podCount(spec.replicas)}${spec.kind === "Service" ? ` behind the ${subjectOf(spec)}` : spec.selector === undefined ? "" : ` with the labels ${spec.selector}`}, but there ${found === 1 ? "is one" : `are ${found || "none"}`}. ${api.kubectl("get", "pods", "--show-labels")} lists them.`,
-        expected: podCount(spec.replicas),
+        message: msg(
+            "This step asks for {wanted}, but {found, plural, =0 {there are none} one {there is one} other {there are #}}. {command} lists them.",
+            { wanted, found, command: api.kubectl("get", "pods", "--show-labels") },
+        ),
+        expected: pods,
         found: podCount(found),
     });
 }
@@ -114,11 +134,21 @@ async function replicasProblem(spec: KubernetesSpec, object: ApiObject, api: Api
     const { name } = object.metadata;
     const advice =
         kind === "DaemonSet"
-            ? "It has one on each node that its Pods may run on."
-            : `Change \`replicas\` in the manifest and apply that, or run ${api.kubectl("scale", `${kind.toLowerCase()}/${name}`, "--replicas", String(replicas))}.`;
+            ? msg("It has one on each node that its Pods may run on.")
+            : msg("Change `replicas` in the manifest and apply that, or run {command}.", {
+                  command: api.kubectl("scale", `${kind.toLowerCase()}/${name}`, "--replicas", String(replicas)),
+              });
     return transient(
         fail("kubernetes.wrong-replicas", {
-            message: `The ${kind} ${name} is set to run ${podCount(wanted)}, but this step asks for ${replicas}. ${advice}`,
+            message: sentences(
+                msg("The {kind} {name} is set to run {pods}, but this step asks for {replicas}.", {
+                    kind,
+                    name,
+                    pods: podCount(wanted),
+                    replicas,
+                }),
+                advice,
+            ),
             expected: podCount(replicas),
             found: podCount(wanted),
         }),

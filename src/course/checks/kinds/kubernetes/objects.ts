@@ -1,4 +1,5 @@
 /** The kinds of objects that a check can ask for, and the parts of their JSON that it reads. */
+import { msg, type Message } from "../../../../shared/i18n/message";
 
 /** API group and version, and the name in a URL. */
 export const resources = {
@@ -127,4 +128,5 @@ export const writeLabels = (labels: Record<string, unknown> = {}): string =>
         .map(([name, value]) => `${name}=${String(value)}`)
         .join(",");
 
-export const podCount = (pods: number): string => (pods === 1 ? "one Pod" : `${pods || "no"} Pods`);
+export const podCount = (pods: number): Message =>
+    msg("{pods, plural, =0 {no Pods} one {one Pod} other {# Pods}}", { pods });

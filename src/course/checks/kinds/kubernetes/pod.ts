@@ -1,4 +1,5 @@
 /** Why a Pod is not ready, from its conditions, its containers' statuses and its events. */
+import { msg, sentences } from "../../../../shared/i18n/message";
 import { adviceFromLog } from "../../explain/app-log";
 import { lastLines } from "../../outcome";
 import { transient, type Problem } from "../../within";
@@ -12,7 +13,7 @@ const youth = 60_000;
 /** Restarts after which a container that runs again is no longer given the benefit of the doubt. */
 const fewRestarts = 2;
 
-const expected = "a ready Pod";
+const expected = msg("a ready Pod");
 
 export const isReady = (pod: ApiObject): boolean => conditionOf(pod, "Ready") !== undefined;
 
@@ -39,7 +40,10 @@ async function podProblem(pod: ApiObject, api: Api): Promise<Problem> {
     if (unscheduled)
         return transient(
             fail("kubernetes.pending", {
-                message: `The Pod ${name} is Pending: the scheduler cannot find a node for it. The reason is below; compare it with the Pod's requests, node selector and volumes in ${describe}.`,
+                message: msg(
+                    "The Pod {name} is Pending: the scheduler cannot find a node for it. The reason is below; compare it with the Pod's requests, node selector and volumes in {command}.",
+                    { name, command: describe },
+                ),
                 expected,
                 found: "Pending",
                 excerpt: unscheduled.message,
@@ -53,7 +57,10 @@ async function podProblem(pod: ApiObject, api: Api): Promise<Problem> {
     const phase = pod.status?.phase ?? "Pending";
     if (phase === "Succeeded" || phase === "Failed")
         return fail("kubernetes.not-ready", {
-            message: `The Pod ${name} has finished, and will not run again. Look at ${describe}, then delete it and create one that keeps running.`,
+            message: msg(
+                "The Pod {name} has finished, and will not run again. Look at {command}, then delete it and create one that keeps running.",
+                { name, command: describe },
+            ),
             expected,
             found: phase,
             excerpt: pod.status?.message,
@@ -72,9 +79,26 @@ async function podProblem(pod: ApiObject, api: Api): Promise<Problem> {
         const young = api.now - Date.parse(unready.state?.running?.startedAt ?? "") < youth;
         return transient(
             fail("kubernetes.not-ready", {
-                message: `The Pod ${name} is running, but is not ready: its ${probe.message?.startsWith("Startup") ? "startup" : "readiness"} probe fails, as shown below. ${young ? "The app may still be starting. If nothing changes, compare" : "Compare"} the probe in ${describe} with the port and path that the app serves.`,
+                message: sentences(
+                    probe.message?.startsWith("Startup")
+                        ? msg("The Pod {name} is running, but is not ready: its startup probe fails, as shown below.", {
+                              name,
+                          })
+                        : msg(
+                              "The Pod {name} is running, but is not ready: its readiness probe fails, as shown below.",
+                              { name },
+                          ),
+                    young
+                        ? msg(
+                              "The app may still be starting. If nothing changes, compare the probe in {command} with the port and path that the app serves.",
+                              { command: describe },
+                          )
+                        : msg("Compare the probe in {command} with the port and path that the app serves.", {
+                              command: describe,
+                          }),
+                ),
                 expected,
-                found: "a failing probe",
+                found: msg("a failing probe"),
                 excerpt: probe.message,
             }),
             young,
@@ -82,7 +106,10 @@ async function podProblem(pod: ApiObject, api: Api): Promise<Problem> {
     }
     return transient(
         fail("kubernetes.starting", {
-            message: `The Pod ${name} is still starting. Wait a moment; ${api.kubectl("get", "pods")} shows its progress.`,
+            message: msg("The Pod {name} is still starting. Wait a moment; {command} shows its progress.", {
+                name,
+                command: api.kubectl("get", "pods"),
+            }),
             expected,
             found: phase,
         }),
@@ -96,7 +123,10 @@ async function isThereNow(complaint: string, api: Api): Promise<boolean> {
 
 const configError = ({ metadata: { name } }: ApiObject, found: string, excerpt: string | undefined, api: Api) =>
     fail("kubernetes.config-error", {
-        message: `The Pod ${name} cannot be set up; the reason is below. Often it names a ConfigMap, a Secret or a key that does not exist: create that, or correct the name. ${api.kubectl("describe", "pod", name)} shows what the Pod refers to.`,
+        message: msg(
+            "The Pod {name} cannot be set up; the reason is below. Often it names a ConfigMap, a Secret or a key that does not exist: create that, or correct the name. {command} shows what the Pod refers to.",
+            { name, command: api.kubectl("describe", "pod", name) },
+        ),
         expected,
         found,
         excerpt,
@@ -109,8 +139,14 @@ async function waitingProblem(pod: ApiObject, container: ContainerStatus, api: A
     if (!["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"].includes(reason))
         return undefined;
     const image = containersOf(pod).find(one => one.name === container.name)?.image ?? container.image;
+    const { name } = pod.metadata;
     return fail("kubernetes.image-pull", {
-        message: `The Pod ${pod.metadata.name} cannot pull the image ${image ?? "of its container"} (${reason}). Check its name and tag; if it is your own, \`docker image ls\` shows whether you have built it.`,
+        message: sentences(
+            image === undefined
+                ? msg("The Pod {name} cannot pull the image of its container ({reason}).", { name, reason })
+                : msg("The Pod {name} cannot pull the image {image} ({reason}).", { name, image, reason }),
+            msg("Check its name and tag; if it is your own, `docker image ls` shows whether you have built it."),
+        ),
         expected,
         found: reason,
         excerpt: message,
@@ -128,19 +164,31 @@ async function crashProblem(pod: ApiObject, container: ContainerStatus, api: Api
     const liveness = (await api.events(pod)).find(one => one.reason === "Killing" && /probe/.test(one.message ?? ""));
     const advice =
         end.reason === "OOMKilled"
-            ? "It used more memory than its limit allows."
+            ? msg("It used more memory than its limit allows.")
             : liveness
-              ? "Kubernetes is stopping it because a probe is failing: compare the probe with the app's response."
+              ? msg("Kubernetes is stopping it because a probe is failing: compare the probe with the app's response.")
               : end.exitCode === 0
-                ? "Its program must keep running; one-off work belongs in a Job."
+                ? msg("Its program must keep running; one-off work belongs in a Job.")
                 : adviceFromLog(log);
     const logs = api.kubectl("logs", name, "-c", container.name, ...(previous ? ["--previous"] : []));
     return transient(
         fail("kubernetes.crash-loop", {
-            message:
-                `The container ${container.name} of the Pod ${name} exited with code ${end.exitCode}${pod.spec?.restartPolicy === "Never" ? "" : ", and Kubernetes is restarting it"}. ${logs} shows what it printed. ${advice}`.trim(),
+            message: sentences(
+                pod.spec?.restartPolicy === "Never"
+                    ? msg("The container {container} of the Pod {pod} exited with code {code}.", {
+                          container: container.name,
+                          pod: name,
+                          code: end.exitCode,
+                      })
+                    : msg(
+                          "The container {container} of the Pod {pod} exited with code {code}, and Kubernetes is restarting it.",
+                          { container: container.name, pod: name, code: end.exitCode },
+                      ),
+                msg("{command} shows what it printed.", { command: logs }),
+                advice,
+            ),
             expected,
-            found: `exit code ${end.exitCode}`,
+            found: msg("exit code {code}", { code: end.exitCode }),
             excerpt: lastLines(`${log}\n${end.message ?? ""}`.trim()),
         }),
         // it may have been killed once, or have started before its database

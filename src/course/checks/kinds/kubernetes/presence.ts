@@ -1,6 +1,6 @@
 /** An object that is missing, or that should be gone. */
 import { closest } from "../../../../shared/text/closest";
-import { spoken } from "../../outcome";
+import { list, msg, sentences } from "../../../../shared/i18n/message";
 import { transient, type Problem } from "../../within";
 import type { Api } from "./api";
 import { fail } from "./failures";
@@ -14,17 +14,28 @@ export async function missing(spec: KubernetesSpec, api: Api): Promise<Problem> 
     const others = await api.list(kind);
     const names = others.map(one => one.metadata.name);
     const near = name === undefined ? undefined : closest(name, names);
-    const labels = selector === undefined ? "" : spoken(labelsOf(others).map(one => `\`${one}\``));
-    const but = near === undefined ? labels && `; those that exist have ${labels}` : `, but there is ${near}`;
+    const labels = selector === undefined ? [] : labelsOf(others).map(one => `\`${one}\``);
+    const object = subjectOf(spec);
+    const absent =
+        near !== undefined
+            ? msg("There is no {object}, but there is {similar}.", { object, similar: near })
+            : labels.length > 0
+              ? msg("There is no {object}; those that exist have {labels}.", { object, labels: list(labels) })
+              : msg("There is no {object}.", { object });
     const coming =
         kind === "Pod"
             ? await podsAreChanging(api)
             : kind === "Job" && name === undefined && (await api.list("CronJob")).length > 0;
     return transient(
         fail("kubernetes.missing", {
-            message: `There is no ${subjectOf(spec)}${but}. Create it, or apply its manifest; ${api.kubectl("get", kind.toLowerCase())} lists those that exist.`,
-            expected: subjectOf(spec),
-            found: spoken(names) || "none",
+            message: sentences(
+                absent,
+                msg("Create it, or apply its manifest; {command} lists those that exist.", {
+                    command: api.kubectl("get", kind.toLowerCase()),
+                }),
+            ),
+            expected: object,
+            found: names.length > 0 ? list(names) : msg("none"),
         }),
         coming,
     );
@@ -35,14 +46,17 @@ export async function stillThere({ kind }: KubernetesSpec, object: ApiObject, ap
     const going = await isGoing(object, api);
     const owner = ownerReferences?.[0];
     const advice = going
-        ? "It is being deleted: wait a moment."
+        ? msg("It is being deleted: wait a moment.")
         : owner
-          ? `It belongs to the ${owner.kind} ${owner.name}, which would replace it: delete the workload that it comes from.`
-          : `Delete it with ${api.kubectl("delete", kind.toLowerCase(), name)}.`;
+          ? msg("It belongs to the {kind} {name}, which would replace it: delete the workload that it comes from.", {
+                kind: owner.kind,
+                name: owner.name,
+            })
+          : msg("Delete it with {command}.", { command: api.kubectl("delete", kind.toLowerCase(), name) });
     return transient(
         fail("kubernetes.still-there", {
-            message: `The ${kind} ${name} is still there. ${advice}`,
-            expected: `no such ${kind}`,
+            message: sentences(msg("The {kind} {name} is still there.", { kind, name }), advice),
+            expected: msg("no such {kind}", { kind }),
             found: name,
         }),
         going,

@@ -1,5 +1,6 @@
 /** Whether a Service leads to a ready Pod, on a port that the Pod has. */
-import { spoken, type Fail } from "../../outcome";
+import { list, msg, sentences } from "../../../../shared/i18n/message";
+import { reworded, textsOf, type Fail } from "../../outcome";
 import { transient, type Problem } from "../../within";
 import type { Api } from "./api";
 import { fail } from "./failures";
@@ -22,7 +23,10 @@ export async function serviceProblem(service: ApiObject, api: Api): Promise<Prob
         if (problem)
             return ready
                 ? problem
-                : { ...problem, message: `The Service ${name} has no ready Pod. ${problem.message}` };
+                : reworded(
+                      problem,
+                      sentences(msg("The Service {name} has no ready Pod.", { name }), textsOf(problem).message),
+                  );
     }
     // one without a selector may have endpoints that were written by hand
     if (ready || !service.spec?.selector) {
@@ -32,9 +36,12 @@ export async function serviceProblem(service: ApiObject, api: Api): Promise<Prob
     if (!ready) return transient(await noMatch(service, api), await podsAreChanging(api));
     return transient(
         fail("kubernetes.starting", {
-            message: `The Service ${name} has not picked up its Pods yet. Wait a moment; ${api.kubectl("get", "endpointslices")} shows their addresses when it has.`,
-            expected: "a ready endpoint",
-            found: "none",
+            message: msg(
+                "The Service {name} has not picked up its Pods yet. Wait a moment; {command} shows their addresses when it has.",
+                { name, command: api.kubectl("get", "endpointslices") },
+            ),
+            expected: msg("a ready endpoint"),
+            found: msg("none"),
         }),
     );
 }
@@ -53,15 +60,28 @@ export function labelsOf(objects: readonly ApiObject[]): string[] {
 async function noMatch(service: ApiObject, api: Api): Promise<Fail> {
     const selector = writeLabels(service.spec?.selector);
     const pods = await api.list("Pod");
-    const labels = spoken(labelsOf(pods).map(one => `\`${one}\``));
+    const labels = labelsOf(pods).map(one => `\`${one}\``);
+    const { name } = service.metadata;
     const advice =
         pods.length === 0
-            ? "There are no Pods in its namespace: create them first."
-            : `The Pods there have ${labels || "no labels"}. A Pod must have every label of the selector; ${api.kubectl("get", "pods", "--show-labels")} lists them.`;
+            ? msg("There are no Pods in its namespace: create them first.")
+            : sentences(
+                  labels.length > 0
+                      ? msg("The Pods there have {labels}.", { labels: list(labels) })
+                      : msg("The Pods there have no labels."),
+                  msg("A Pod must have every label of the selector; {command} lists them.", {
+                      command: api.kubectl("get", "pods", "--show-labels"),
+                  }),
+              );
     return fail("kubernetes.no-match", {
-        message: `The Service ${service.metadata.name} ${selector === "" ? "has no selector, so it selects no Pods" : `selects \`${selector}\`, which matches no Pod`}. ${advice}`,
-        expected: selector || "a selector",
-        found: labels || "no labels",
+        message: sentences(
+            selector === ""
+                ? msg("The Service {name} has no selector, so it selects no Pods.", { name })
+                : msg("The Service {name} selects `{selector}`, which matches no Pod.", { name, selector }),
+            advice,
+        ),
+        expected: selector || msg("a selector"),
+        found: labels.length > 0 ? list(labels) : msg("no labels"),
     });
 }
 
@@ -72,10 +92,24 @@ async function portProblem(service: ApiObject, pod: ApiObject, api: Api): Promis
         // a number need not be declared, whereas a name must
         if (typeof targetPort === "number")
             if (declared.length === 0 || protocol !== "TCP" || (await accepts(pod, targetPort, api))) continue;
-        const found =
-            spoken(declared.map(one => `${one.containerPort}${one.name ? ` (${one.name})` : ""}`)) || "no port";
+        const ports = declared.map(one => `${one.containerPort}${one.name ? ` (${one.name})` : ""}`);
+        const found = ports.length > 0 ? list(ports) : msg("no port");
+        const target =
+            typeof targetPort === "number"
+                ? msg("port {port}", { port: targetPort })
+                : msg("the port named {name}", { name: targetPort });
         return fail("kubernetes.wrong-target-port", {
-            message: `The Service ${service.metadata.name} sends port ${port} to ${typeof targetPort === "number" ? "port" : "the port named"} ${targetPort} of its Pods, but the Pod ${pod.metadata.name} declares ${found}. Set \`targetPort\` to the port on which the app listens.`,
+            message: msg(
+                "The Service {service} sends port {port} to {target} of its Pods, but {count, plural, =0 {the Pod {pod} declares no port} other {the Pod {pod} declares {ports}}}. Set `targetPort` to the port on which the app listens.",
+                {
+                    service: service.metadata.name,
+                    port,
+                    target,
+                    count: ports.length,
+                    pod: pod.metadata.name,
+                    ports: list(ports),
+                },
+            ),
             expected: found,
             found: String(targetPort),
         });

@@ -1,6 +1,7 @@
 /** Compares the image and the fields of an object with what a lesson asks for. */
 import { sameImage } from "../../../../shared/domain/image-reference";
-import { firstLines, spoken, type Fail } from "../../outcome";
+import { list, msg, sentences } from "../../../../shared/i18n/message";
+import { firstLines, type Fail } from "../../outcome";
 import { gravest, transient, type Problem } from "../../within";
 import type { Api } from "./api";
 import { fail } from "./failures";
@@ -12,15 +13,23 @@ export function imageProblem({ kind, image }: KubernetesSpec, object: ApiObject,
     const containers = containersOf(object);
     if (image === undefined || containers.some(one => sameImage(one.image ?? "", image))) return undefined;
     const { name } = object.metadata;
-    const found = spoken(containers.flatMap(one => one.image ?? [])) || "no image";
+    const images = containers.flatMap(one => one.image ?? []);
+    const found = images.length > 0 ? list(images) : msg("no image");
     const container = containers.length === 1 ? containers[0]!.name : "CONTAINER";
     const advice = ["Deployment", "StatefulSet", "DaemonSet", "CronJob"].includes(kind)
-        ? `Change it in the manifest and apply that, or run ${api.kubectl("set", "image", `${kind.toLowerCase()}/${name}`, `${container}=${image}`)}.`
+        ? msg("Change it in the manifest and apply that, or run {command}.", {
+              command: api.kubectl("set", "image", `${kind.toLowerCase()}/${name}`, `${container}=${image}`),
+          })
         : object.metadata.ownerReferences
-          ? "Change it in the workload that created it."
-          : "Delete it, and create it again with that image.";
+          ? msg("Change it in the workload that created it.")
+          : msg("Delete it, and create it again with that image.");
     return fail("kubernetes.wrong-image", {
-        message: `The ${kind} ${name} has ${found}, but this step asks for ${image}. ${advice}`,
+        message: sentences(
+            images.length > 0
+                ? msg("The {kind} {name} has {found}, but this step asks for {image}.", { kind, name, found, image })
+                : msg("The {kind} {name} has no image, but this step asks for {image}.", { kind, name, image }),
+            advice,
+        ),
         expected: image,
         found,
     });
@@ -40,20 +49,35 @@ export function fieldsProblem({ kind, fields = {} }: KubernetesSpec, object: Api
         // kubectl apply copies the data into an annotation, so only a Secret's type is safe to show
         const hidden = kind === "Secret" && path !== "type";
         const word = hidden ? undefined : text;
-        const found = value === undefined ? "not set" : word === undefined ? "set" : firstLines(word, 1) || "empty";
+        const line = firstLines(word ?? "", 1);
+        const state = value === undefined ? "unset" : word === undefined ? "set" : line === "" ? "empty" : "value";
+        const found = {
+            unset: msg("not set", undefined, "a field"),
+            set: msg("set", undefined, "a field"),
+            empty: msg("empty", undefined, "a field"),
+            value: line,
+        }[state];
         const expected =
             wanted === true
                 ? value === false
                     ? "true"
-                    : "a value"
+                    : msg("a value")
                 : wanted === false
-                  ? "none"
+                  ? msg("none", undefined, "no value")
                   : hidden
-                    ? "a particular value"
+                    ? msg("a particular value")
                     : String(wanted);
         return transient(
             fail("kubernetes.wrong-field", {
-                message: `In the ${kind} ${name}, \`${path}\` is ${found}, but this step asks for ${expected}. ${api.kubectl("get", kind.toLowerCase(), name, "-o", "yaml")} shows what the cluster has; if you have changed a manifest, apply it again.`,
+                message: sentences(
+                    msg(
+                        "In the {kind} {name}, {state, select, unset {`{path}` is not set} set {`{path}` is set} empty {`{path}` is empty} other {`{path}` is {value}}}, but this step asks for {expected}.",
+                        { kind, name, state, path, value: line, expected },
+                    ),
+                    msg("{command} shows what the cluster has; if you have changed a manifest, apply it again.", {
+                        command: api.kubectl("get", kind.toLowerCase(), name, "-o", "yaml"),
+                    }),
+                ),
                 expected,
                 found,
             }),

@@ -1,5 +1,6 @@
 /** The fields of a `kubernetes` check. */
 import * as v from "valibot";
+import { msg, type Translatable } from "../../../../shared/i18n/message";
 import { count, flag, text } from "../../fields";
 import { within } from "../../within";
 import { resources, type Kind } from "./objects";
@@ -73,5 +74,11 @@ export const schema = v.pipe(
 export type KubernetesSpec = v.InferOutput<typeof schema>;
 
 /** "Deployment web", "Pod with the labels app=web in the namespace shop" */
-export const subjectOf = ({ kind, name, selector, namespace }: KubernetesSpec): string =>
-    `${kind}${name === undefined ? "" : ` ${name}`}${selector === undefined ? "" : ` with the labels ${selector}`}${namespace === "default" || kind === "Namespace" ? "" : ` in the namespace ${namespace}`}`;
+export function subjectOf({ kind, name, selector, namespace }: KubernetesSpec): Translatable {
+    const named = name === undefined ? kind : `${kind} ${name}`;
+    const object =
+        selector === undefined ? named : msg("{object} with the labels {selector}", { object: named, selector });
+    return namespace === "default" || kind === "Namespace"
+        ? object
+        : msg("{object} in the namespace {namespace}", { object, namespace });
+}

@@ -1,9 +1,11 @@
 /** Whether a Deployment, ReplicaSet, StatefulSet or DaemonSet has rolled out, and whether a Job has completed. */
+import { msg, sentences } from "../../../../shared/i18n/message";
 import { adviceFromLog } from "../../explain/app-log";
+import { reworded, textsOf } from "../../outcome";
 import { transient, type Problem } from "../../within";
 import type { Api } from "./api";
 import { fail } from "./failures";
-import { conditionOf, isOwnedBy, podCount, type ApiObject, type Kind } from "./objects";
+import { conditionOf, isOwnedBy, type ApiObject, type Kind } from "./objects";
 import { failedLog, podsProblem } from "./pod";
 
 /** Numbers of Pods. None of them includes Pods that are terminating. */
@@ -47,8 +49,11 @@ export async function workloadProblem(kind: Kind, workload: ApiObject, api: Api)
     const { wanted, all, updated, available } = countsOf(kind, workload);
     const target = `${kind.toLowerCase()}/${name}`;
     const common = {
-        expected: `${podCount(wanted)} up to date and ready`,
-        found: `${updated} up to date, ${available} ready`,
+        expected: msg(
+            "{wanted, plural, =0 {no Pods up to date and ready} one {one Pod up to date and ready} other {# Pods up to date and ready}}",
+            { wanted },
+        ),
+        found: msg("{updated} up to date, {available} ready", { updated, available }),
     };
     const replacing = updated < all;
     if (isObserved(workload)) {
@@ -56,30 +61,49 @@ export async function workloadProblem(kind: Kind, workload: ApiObject, api: Api)
         if (refused)
             return fail("kubernetes.config-error", {
                 ...common,
-                message: `The ${kind} ${name} cannot create its Pods; the reason is below. Fix that, and it will retry automatically.`,
+                message: msg(
+                    "The {kind} {name} cannot create its Pods; the reason is below. Fix that, and it will retry automatically.",
+                    { kind, name },
+                ),
                 excerpt: refused.message,
             });
         if (workload.spec?.paused && replacing)
             return fail("kubernetes.rolling-out", {
                 ...common,
-                message: `The rollout of the ${kind} ${name} is paused. Continue it with ${api.kubectl("rollout", "resume", target)}.`,
+                message: msg("The rollout of the {kind} {name} is paused. Continue it with {command}.", {
+                    kind,
+                    name,
+                    command: api.kubectl("rollout", "resume", target),
+                }),
             });
         const problem = await podsProblem(await newestPods(kind, workload, api), api);
         if (problem && problem.code !== "kubernetes.starting")
-            return {
-                ...problem,
-                message: `The ${replacing ? `rollout of the ${kind} ${name} is stalled` : `${kind} ${name} is not ready`}. ${problem.message}`,
-            };
+            return reworded(
+                problem,
+                sentences(
+                    replacing
+                        ? msg("The rollout of the {kind} {name} is stalled.", { kind, name })
+                        : msg("The {kind} {name} is not ready.", { kind, name }),
+                    textsOf(problem).message,
+                ),
+            );
     }
     return transient(
         replacing || all > wanted
             ? fail("kubernetes.rolling-out", {
                   ...common,
-                  message: `The ${kind} ${name} still has old Pods. Wait a moment; ${api.kubectl("get", "pods")} shows its progress.`,
+                  message: msg("The {kind} {name} still has old Pods. Wait a moment; {command} shows its progress.", {
+                      kind,
+                      name,
+                      command: api.kubectl("get", "pods"),
+                  }),
               })
             : fail("kubernetes.starting", {
                   ...common,
-                  message: `The ${kind} ${name} is still starting its Pods. Wait a moment; ${api.kubectl("get", "pods")} shows their progress.`,
+                  message: msg(
+                      "The {kind} {name} is still starting its Pods. Wait a moment; {command} shows their progress.",
+                      { kind, name, command: api.kubectl("get", "pods") },
+                  ),
               }),
     );
 }
@@ -93,8 +117,13 @@ export async function jobProblem(job: ApiObject, api: Api): Promise<Problem | un
         const pod = pods.find(one => one.status?.phase === "Failed");
         const log = pod ? await failedLog(pod, api) : "";
         return fail("kubernetes.job-failed", {
-            message:
-                `The Job ${name} has failed and will not be retried. Read ${api.kubectl("logs", `job/${name}`)}, correct the cause, then delete the Job and create it again. ${adviceFromLog(log)}`.trim(),
+            message: sentences(
+                msg(
+                    "The Job {name} has failed and will not be retried. Read {command}, correct the cause, then delete the Job and create it again.",
+                    { name, command: api.kubectl("logs", `job/${name}`) },
+                ),
+                adviceFromLog(log),
+            ),
             expected: "Complete",
             found: failed.reason ?? "Failed",
             excerpt: `${log}\n${failed.message ?? ""}`.trim(),
@@ -106,7 +135,10 @@ export async function jobProblem(job: ApiObject, api: Api): Promise<Problem | un
         (await podsProblem(active, api)) ??
         transient(
             fail("kubernetes.starting", {
-                message: `The Job ${name} has not completed yet. Wait a moment; ${api.kubectl("get", "jobs")} shows its progress.`,
+                message: msg("The Job {name} has not completed yet. Wait a moment; {command} shows its progress.", {
+                    name,
+                    command: api.kubectl("get", "jobs"),
+                }),
                 expected: "Complete",
                 found: "Running",
             }),

@@ -1,9 +1,10 @@
 /** The check kind `link`: whether two containers can reach each other, by the state of the networks and the firewall. */
 import * as v from "valibot";
+import { list, msg, type Message } from "../../../../shared/i18n/message";
 import { createFaults } from "../../../../sandbox/network-faults/guest-faults";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { text } from "../../fields";
-import { failer, pass, spoken } from "../../outcome";
+import { failer, pass } from "../../outcome";
 
 const schema = v.strictObject({
     between: v.pipe(
@@ -30,12 +31,23 @@ const failures = {
 };
 const fail = failer(failures);
 
+const states: Record<LinkSpec["state"], Message> = {
+    cut: msg("cut", undefined, "state of a network link"),
+    open: msg("open", undefined, "state of a network link"),
+    slow: msg("slow", undefined, "state of a network link"),
+};
+
 export const link: CheckKind<LinkSpec> = {
     name: "link",
     summary: "The link between two containers: cut, slow or open.",
     schema,
     failures,
-    describe: ({ between, state }) => `${state === "open" ? "an open" : `a ${state}`} link between ${spoken(between)}`,
+    describe: ({ between: [one, other], state }) =>
+        ({
+            cut: msg("a cut link between {one} and {other}", { one, other }),
+            open: msg("an open link between {one} and {other}", { one, other }),
+            slow: msg("a slow link between {one} and {other}", { one, other }),
+        })[state],
     run,
 };
 
@@ -46,13 +58,16 @@ async function run({ between, state }: LinkSpec, context: CheckContext): Promise
         const node = seen.nodes.find(one => one.name === name);
         if (!node)
             return fail("link.no-container", {
-                message: `There is no container ${name}. The lesson explains how to start it; \`docker ps -a\` lists the containers that exist.`,
+                message: msg(
+                    "There is no container {name}. The lesson explains how to start it; `docker ps -a` lists the containers that exist.",
+                    { name },
+                ),
                 expected: name,
-                found: "no such container",
+                found: msg("no such container"),
             });
         if (node.state !== "running" && node.state !== "paused")
             return fail("link.not-running", {
-                message: `The container ${name} is not running. Start it with \`docker start ${name}\`.`,
+                message: msg("The container {name} is not running. Start it with `docker start {name}`.", { name }),
                 expected: "running",
                 found: node.state,
             });
@@ -61,35 +76,46 @@ async function run({ between, state }: LinkSpec, context: CheckContext): Promise
     const ways = seen.links.filter(({ from, to }) => isPair(from, to));
     const cut = seen.apart.some(([one, other]) => isPair(one, other)) || ways.some(way => way.cut);
     const slow = ways.some(way => way.delay > 0);
-    const names = spoken(between);
-    const expected = state;
+    const containers = list(between);
+    const expected = states[state];
     if (state === "cut")
         return cut
-            ? pass(`The link between ${names} is cut.`)
+            ? pass(msg("The link between {containers} is cut.", { containers }))
             : fail("link.open", {
-                  message: `${names} can still reach each other. Cut the link between them, for example in the Cluster tab.`,
+                  message: msg(
+                      "{containers} can still reach each other. Cut the link between them, for example in the Cluster tab.",
+                      { containers },
+                  ),
                   expected,
-                  found: slow ? "slow" : "open",
+                  found: slow ? states.slow : states.open,
               });
     if (cut)
         return fail("link.cut", {
-            message: `${names} cannot reach each other, because the link between them is cut. Heal it, for example in the Cluster tab.`,
+            message: msg(
+                "{containers} cannot reach each other, because the link between them is cut. Heal it, for example in the Cluster tab.",
+                { containers },
+            ),
             expected,
-            found: "cut",
+            found: states.cut,
         });
     if (state === "slow")
         return slow
-            ? pass(`The link between ${names} is slow.`)
+            ? pass(msg("The link between {containers} is slow.", { containers }))
             : fail("link.fast", {
-                  message: `Packets between ${names} are not delayed. Slow the link down, for example in the Cluster tab.`,
+                  message: msg(
+                      "Packets between {containers} are not delayed. Slow the link down, for example in the Cluster tab.",
+                      { containers },
+                  ),
                   expected,
-                  found: "open",
+                  found: states.open,
               });
     return slow
         ? fail("link.slow", {
-              message: `Packets between ${names} are delayed. Heal the link, for example in the Cluster tab.`,
+              message: msg("Packets between {containers} are delayed. Heal the link, for example in the Cluster tab.", {
+                  containers,
+              }),
               expected,
-              found: "slow",
+              found: states.slow,
           })
-        : pass(`The link between ${names} is open.`);
+        : pass(msg("The link between {containers} is open.", { containers }));
 }

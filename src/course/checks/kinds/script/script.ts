@@ -3,10 +3,10 @@
  * reason, so that an author can say what is wrong in words of their own.
  */
 import * as v from "valibot";
-import { msg } from "../../../../shared/i18n/message";
 import type { ExecOptions } from "../../../../machine/agent/agent";
 import { limited } from "../../../../shared/async/abort";
 import { DrydockError } from "../../../../shared/errors";
+import { authored, msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { flag, text } from "../../fields";
 import { LONGEST_WAIT_SECONDS, SCRIPT_SECONDS, scriptLimit } from "../../limits";
@@ -94,7 +94,7 @@ export const script: CheckKind<ScriptSpec> = {
     summary: "A shell script of yours, run in the VM or in a container; its last line is the student's reason.",
     schema,
     failures,
-    describe: spec => spec.name,
+    describe: spec => authored(spec.name),
     acts: {
         when: "Runs only when the student presses Check, because a script may do anything. With `reads: true` it also runs by itself.",
         with: spec => spec.reads !== true,
@@ -120,10 +120,11 @@ async function run(spec: ScriptSpec, context: CheckContext): Promise<CheckResult
         run: place => runScript(spec, place, context),
         rejected: said =>
             fail("script.bad-compose-file", {
-                message:
+                message: msg(
                     "Compose cannot load your project; its message is below. Fix that and save, then check again. `docker compose config` shows the same message.",
-                expected: "a valid Compose project",
-                found: "an error from Compose",
+                ),
+                expected: msg("a valid Compose project"),
+                found: msg("an error from Compose"),
                 excerpt: said,
             }),
     });
@@ -136,22 +137,29 @@ async function runScript(spec: ScriptSpec, options: ExecOptions, context: CheckC
         if (typeof place !== "string") return fail(place.code, place.failure);
         argv = ["docker", "exec", place, ...argv];
     }
-    const where = spec.in === undefined ? "" : ` in ${spec.in}`;
-    const cannotStart = (found: string, excerpt: string) =>
+    const wanted = authored(spec.name);
+    const container = spec.in;
+    const cannotStart = (found: Translatable, excerpt: string) =>
         fail("script.cannot-start", {
-            message: `The script that looks for ${spec.name} could not start${where}. Send the message below to the lesson's author.`,
-            expected: spec.name,
+            message: sentences(
+                container === undefined
+                    ? msg("The script that looks for {wanted} could not start.", { wanted })
+                    : msg("The script that looks for {wanted} could not start in {container}.", { wanted, container }),
+                msg("Send the message below to the lesson's author."),
+            ),
+            expected: wanted,
             found,
             excerpt,
         });
-    const late = () => new DrydockError("script.timeout", "The script did not finish in time.", "Check again.");
+    const late = () =>
+        new DrydockError("script.timeout", msg("The script did not finish in time."), msg("Check again."));
     try {
         const ended = await limited(signal => context.exec(argv, { ...options, signal }), {
             milliseconds: spec.timeout * 1_000,
             late,
             signal: context.signal,
         });
-        if (ended.code === 0) return pass(`Found: ${spec.name}.`);
+        if (ended.code === 0) return pass(msg("Found: {wanted}.", { wanted }));
         const printed = { stdout: plain(ended.stdout), stderr: plain(ended.stderr) };
         const refusal = notStarted({ ...printed, code: ended.code }, spec.in !== undefined);
         if (refusal !== undefined)
@@ -159,20 +167,33 @@ async function runScript(spec: ScriptSpec, options: ExecOptions, context: CheckC
         const { reason, before } = reasonOf(printed);
         return fail("script.failed", {
             message:
-                reason ??
-                `This step asks for ${spec.name}, but the check did not find that. Read the step's instructions again.`,
-            expected: spec.name,
-            found: `not found (exit code ${ended.code})`,
+                reason !== undefined
+                    ? authored(reason)
+                    : msg(
+                          "This step asks for {wanted}, but the check did not find that. Read the step's instructions again.",
+                          { wanted },
+                      ),
+            expected: wanted,
+            found: msg("not found (exit code {code})", { code: ended.code }),
             excerpt: before,
         });
     } catch (thrown) {
         if (!(thrown instanceof DrydockError)) throw thrown;
-        if (thrown.code === "agent.not-found") return cannotStart("no shell", thrown.message);
+        if (thrown.code === "agent.not-found") return cannotStart(msg("no shell"), thrown.message);
         if (thrown.code !== "script.timeout") throw thrown;
         return fail("script.timeout", {
-            message: `Looking for ${spec.name}${where} took longer than ${spec.timeout} s. Wait until nothing else is running, then check again.`,
-            expected: spec.name,
-            found: `no result within ${spec.timeout} s`,
+            message: sentences(
+                container === undefined
+                    ? msg("Looking for {wanted} took longer than {seconds} s.", { wanted, seconds: spec.timeout })
+                    : msg("Looking for {wanted} in {container} took longer than {seconds} s.", {
+                          wanted,
+                          container,
+                          seconds: spec.timeout,
+                      }),
+                msg("Wait until nothing else is running, then check again."),
+            ),
+            expected: wanted,
+            found: msg("no result within {seconds} s", { seconds: spec.timeout }),
         });
     }
 }
@@ -181,13 +202,15 @@ async function runScript(spec: ScriptSpec, options: ExecOptions, context: CheckC
 function notStarted(
     { stdout, stderr, code }: { stdout: string; stderr: string; code: number },
     inContainer: boolean,
-): string | undefined {
+): Translatable | undefined {
     if (code === 2 && /^(?:\S*\/)?sh: (?:-c: )?(?:line )?(?:\d+: )?syntax error/i.test(stderr))
-        return "a mistake in the script";
+        return msg("a mistake in the script");
     if (!inContainer) return undefined;
     // docker writes the runtime's refusal to either stream, and its own to the second
-    if (/^OCI runtime exec failed/.test(stdout) || /^OCI runtime exec failed/.test(stderr)) return "no shell";
-    return stdout === "" && /^Error response from daemon/.test(stderr) ? "no process can start there now" : undefined;
+    if (/^OCI runtime exec failed/.test(stdout) || /^OCI runtime exec failed/.test(stderr)) return msg("no shell");
+    return stdout === "" && /^Error response from daemon/.test(stderr)
+        ? msg("no process can start there now")
+        : undefined;
 }
 
 /** Characters of a reason: more is not a sentence. */
