@@ -7,7 +7,8 @@ import { posix, sep } from "node:path";
 import { resolveImport, scanImports } from "../../src/image/fingerprint/imports.ts";
 
 /** Vitest's stubs and IndexedDB are not among these: tests/unit/web/ui/set-up.ts resets them before each file. */
-const CHANGES_PROCESS = /\bvi\.(mock|doMock|resetModules)\(|\b(globalThis|process\.env)\.(?!indexedDB\b)\w+ = /;
+const CHANGES_PROCESS =
+    /\bvi\.(mock|doMock|resetModules)\(|\bprovideCatalog\(|\b(globalThis|process\.env)\.(?!indexedDB\b)\w+ = /;
 
 /** These also run or count the timers of a polling loop that an earlier file has left behind. */
 const NEEDS_ALL_TIMERS = /\bvi\.(runAllTimers|runOnlyPendingTimers|advanceTimersToNextTimer|getTimerCount)/;

@@ -1,4 +1,5 @@
 /** The checks run in the same machine as the submission. A container that reaches the machine's own files could fake their results. */
+import { msg, type Message } from "../../shared/i18n/message";
 import type { Agent } from "../../machine/agent/agent";
 import { followHostAccess, type HostAccess } from "../../machine/docker/host-access";
 
@@ -18,21 +19,30 @@ async function isUnsafe(files: Pick<Agent["files"], "stat">, path: string): Prom
     return false;
 }
 
-async function escapeOf({ files }: Agent, { container, options, binds }: HostAccess): Promise<string | undefined> {
-    if (options.length > 0) return `The container ${container} ran with ${options[0]}`;
-    for (const path of binds) if (await isUnsafe(files, path)) return `The container ${container} mounted ${path}`;
+async function escapeOf({ files }: Agent, { container, options, binds }: HostAccess): Promise<Message | undefined> {
+    if (options.length > 0)
+        return msg("The container {container} ran with {option}, which lets it change the machine that tests it.", {
+            container,
+            option: options[0]!,
+        });
+    for (const path of binds)
+        if (await isUnsafe(files, path))
+            return msg("The container {container} mounted {path}, which lets it change the machine that tests it.", {
+                container,
+                path,
+            });
     return undefined;
 }
 
 /** Resolves once it is watching. Calls `onEscape` with a sentence, also if it cannot watch until `signal` aborts. */
-export async function guardMachine(agent: Agent, signal: AbortSignal, onEscape: (why: string) => void): Promise<void> {
+export async function guardMachine(agent: Agent, signal: AbortSignal, onEscape: (why: Message) => void): Promise<void> {
     const containers = await followHostAccess(agent, signal);
     const watch = async (): Promise<void> => {
         for await (const access of containers) {
             const escape = await escapeOf(agent, access);
-            if (escape) return onEscape(`${escape}, which lets it change the machine that tests it.`);
+            if (escape) return onEscape(escape);
         }
         throw new Error("the events have ended");
     };
-    watch().catch(() => signal.aborted || onEscape("The Docker engine stopped responding during the tests."));
+    watch().catch(() => signal.aborted || onEscape(msg("The Docker engine stopped responding during the tests.")));
 }

@@ -2,6 +2,7 @@
 import type { Internet } from "../../sandbox/internet/internet";
 import type { Told } from "../../sandbox/internet/request-events";
 import { standInText } from "../../shared/domain/missing-image";
+import { msg, type Message } from "../../shared/i18n/message";
 import { inEnglish } from "../../shared/i18n/translate";
 
 /** Docker, apt, npm and pip ask for these, and do without them. */
@@ -11,17 +12,18 @@ const OPTIONAL = /^\/v2\/|\/dists\/|^\/-\/npm\/|^\/npm$|\.metadata$/;
 const MOST_NOTES = 20;
 
 export class RequestWatch {
-    readonly #notes = new Set<string>();
-    #missingImage: string | undefined;
-    #failedRequest: string | undefined;
+    /** By their English. */
+    readonly #notes = new Map<string, Message>();
+    #missingImage: Message | undefined;
+    #failedRequest: Message | undefined;
 
     /** Sentences. */
-    get notes(): string[] {
-        return [...this.#notes];
+    get notes(): Message[] {
+        return [...this.#notes.values()];
     }
 
     /** A sentence on a download that failed. */
-    get obstacle(): string | undefined {
+    get obstacle(): Message | undefined {
         return this.#missingImage ?? this.#failedRequest;
     }
 
@@ -35,7 +37,9 @@ export class RequestWatch {
         async (request, tell) => {
             const { origin, pathname } = new URL(request.url);
             const fail = (): void =>
-                void (this.#failedRequest = `${(origin + pathname).slice(0, 200)} could not be downloaded here.`);
+                void (this.#failedRequest = msg("{address} could not be downloaded here.", {
+                    address: (origin + pathname).slice(0, 200),
+                }));
             try {
                 const response = await internet(request, told => {
                     if (told.kind === "unknown-host") fail();
@@ -52,8 +56,11 @@ export class RequestWatch {
         };
 
     #note(told: Told): void {
-        if (told.kind === "missing-image") this.#missingImage = `The image ${told.image.asked} is not available here.`;
-        if ((told.kind === "stand-in" || told.kind === "package-stand-in") && this.#notes.size < MOST_NOTES)
-            this.#notes.add(inEnglish(standInText(told.standIn)));
+        if (told.kind === "missing-image")
+            this.#missingImage = msg("The image {image} is not available here.", { image: told.image.asked });
+        if ((told.kind === "stand-in" || told.kind === "package-stand-in") && this.#notes.size < MOST_NOTES) {
+            const note = standInText(told.standIn);
+            this.#notes.set(inEnglish(note), note);
+        }
     }
 }

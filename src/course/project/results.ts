@@ -1,4 +1,5 @@
 /** What a run of a project's rubric found. Class servers and `grades` store it. */
+import type { Translatable } from "../../shared/i18n/message";
 import * as v from "valibot";
 
 export const itemResultSchema = v.object({
@@ -20,6 +21,15 @@ export const rubricRunSchema = v.object({
 });
 export type RubricRun = v.InferOutput<typeof rubricRunSchema>;
 
+/** As the student's own page has it: with messages beside the English, from which they read it in their language. */
+export type ShownItem = ItemResult & { text?: Translatable };
+export interface ShownRun extends RubricRun {
+    items: Record<string, ShownItem>;
+    /** In the order of `notes`. */
+    noteTexts?: Translatable[];
+}
+
+/** For staff and the command line. */
 export const STATUS_WORDS: Record<ItemResult["status"], string> = {
     passed: "passed",
     failed: "failed",

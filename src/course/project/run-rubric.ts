@@ -3,8 +3,11 @@ import { isBusy } from "../../machine/busy";
 import type { Guest } from "../../machine/guest/guest";
 import { isSandboxBusy } from "../../machine/guest/sandbox-busy";
 import { abortable } from "../../shared/async/abort";
-import { DrydockError, messageOf } from "../../shared/errors";
+import { DrydockError, textWithAdviceOf } from "../../shared/errors";
 import { plainText } from "../../shared/text/plain-text";
+import { authored, msg, sentences, type Translatable } from "../../shared/i18n/message";
+import { inEnglish } from "../../shared/i18n/translate";
+import { textsOf } from "../checks/outcome";
 import { filesOf } from "../format/file-tree";
 import type { Lesson, Step } from "../format/lesson";
 import type { Scene } from "../format/setup";
@@ -14,7 +17,7 @@ import { createStepChecker } from "../runner/step-checker";
 import { WORKSPACE } from "../workspace/workspace";
 import { guardMachine } from "./escape-guard";
 import { RequestWatch } from "./request-watch";
-import type { ItemResult, RubricRun } from "./results";
+import type { ItemResult, RubricRun, ShownItem, ShownRun } from "./results";
 import { layIn, type ProjectFiles } from "./submitted-files";
 
 export interface RubricOptions {
@@ -25,7 +28,9 @@ export interface RubricOptions {
     /** The guest shares this computer's kernel and its CPU counters, which say nothing about whether it is busy. */
     native?: boolean | undefined;
     /** Called before each item, with the results so far. */
-    onItem?: ((item: Step, items: RubricRun["items"]) => void) | undefined;
+    onItem?: ((item: Step, items: ShownRun["items"]) => void) | undefined;
+    /** A student reads the results in the page. Otherwise they are only English, as staff and programs store them. */
+    withTexts?: boolean;
 }
 
 /** Characters. */
@@ -39,37 +44,40 @@ export const testedItems = ({ steps }: Pick<Lesson, "steps">): Step[] =>
     steps.filter(step => !step.manual && (!step.hiddenItem || step.revealed));
 
 /** Every item needs review for this reason, unless it has a result already. */
-export function unfinishedRun(
-    lesson: Lesson,
-    reason: unknown,
-    { items, notes }: RubricRun = { items: {}, notes: [] },
-): RubricRun {
-    const why = reason instanceof DrydockError ? `${reason.message} ${reason.advice}` : messageOf(reason);
+function unfinishedItems(lesson: Lesson, reason: unknown, items: ShownRun["items"]): ShownRun["items"] {
+    const why = textWithAdviceOf(reason);
     const all = testedItems(lesson).map(
         step => [step.id, items[step.id] ?? titled(step, result("review", why))] as const,
     );
-    return { items: Object.fromEntries(all), notes };
+    return Object.fromEntries(all);
 }
+
+const englishItems = (items: ShownRun["items"]): RubricRun["items"] =>
+    Object.fromEntries(Object.entries(items).map(([id, { text: _text, ...item }]) => [id, item]));
 
 /** Never rejects. `guest` must be fresh, and is of no use afterwards. */
 export async function runRubric(
     lesson: Lesson,
     files: ProjectFiles,
     guest: Guest,
-    { signal: outer, requests = new RequestWatch(), native = false, onItem }: RubricOptions,
-): Promise<RubricRun> {
+    { signal: outer, requests = new RequestWatch(), native = false, onItem, withTexts = false }: RubricOptions,
+): Promise<ShownRun> {
     const ended = new AbortController();
     const signal = AbortSignal.any([outer, ended.signal]);
     const tester = new ItemTester(guest, requests, signal, native);
-    const items: RubricRun["items"] = {};
+    const items: ShownRun["items"] = {};
+    const runOf = (found: ShownRun["items"]): ShownRun => {
+        const notes = requests.notes.map(note => inEnglish(note));
+        return withTexts ? { items: found, notes, noteTexts: requests.notes } : { items: englishItems(found), notes };
+    };
     let escape: DrydockError | undefined;
-    const onEscape = (why: string): void =>
-        ended.abort((escape = new DrydockError("project.escape", why, "So no result of this run counts.")));
+    const onEscape = (why: Translatable): void =>
+        ended.abort((escape = new DrydockError("project.escape", why, msg("So no result of this run counts."))));
     const runAll = async (): Promise<void> => {
         await tester.setUp(lesson, files);
         await guardMachine(guest.agent, signal, onEscape);
         for (const step of testedItems(lesson)) {
-            onItem?.(step, { ...items });
+            onItem?.(step, runOf({ ...items }).items);
             const item = step.revealed ?? step;
             const found = blocked(item, lesson, items) ?? (await tester.test(item));
             signal.throwIfAborted();
@@ -78,31 +86,37 @@ export async function runRubric(
     };
     try {
         await abortable(runAll(), signal);
-        return { items, notes: requests.notes };
+        return runOf(items);
     } catch (thrown) {
-        return unfinishedRun(lesson, escape ?? thrown, { items: escape ? {} : items, notes: requests.notes });
+        return runOf(unfinishedItems(lesson, escape ?? thrown, escape ? {} : items));
     } finally {
         ended.abort();
     }
 }
 
-const titled = ({ revealed }: Step, found: ItemResult): ItemResult =>
+const titled = ({ revealed }: Step, found: ShownItem): ShownItem =>
     revealed ? { ...found, title: revealed.title } : found;
 
 /** Part of the reason and the log comes from the student's programs, and goes to an instructor's terminal. */
-function result(status: ItemResult["status"], why: string, log = ""): ItemResult {
+function result(status: ItemResult["status"], text: Translatable, log = ""): ShownItem {
+    const english = inEnglish(text);
+    const why = plainText(english).slice(0, LONGEST_REASON);
     return {
         status,
-        why: plainText(why).slice(0, LONGEST_REASON),
+        why,
+        ...(why === english && { text }),
         ...(log && { log: plainText(log).slice(-LONGEST_LOG) }),
     };
 }
 
-function blocked({ needs }: Step, { steps }: Lesson, items: RubricRun["items"]): ItemResult | undefined {
+function blocked({ needs }: Step, { steps }: Lesson, items: RubricRun["items"]): ShownItem | undefined {
     const unmet = steps.filter(({ id }) => needs.includes(id) && items[id]?.status !== "passed");
     const failed = unmet.find(({ id }) => items[id]?.status !== "review");
-    if (failed) return result("not-run", `It needs "${failed.title}", which did not pass.`);
-    return unmet[0] && result("review", `It needs "${unmet[0].title}", which needs review.`);
+    if (failed)
+        return result("not-run", msg('It needs "{item}", which did not pass.', { item: authored(failed.title) }));
+    return (
+        unmet[0] && result("review", msg('It needs "{item}", which needs review.', { item: authored(unmet[0].title) }))
+    );
 }
 
 class ItemTester {
@@ -128,14 +142,17 @@ class ItemTester {
         if (failure)
             throw new DrydockError(
                 "project.setup-failed",
-                `The project's own setup failed: ${failure.message} ${failure.output.slice(-300)}`,
-                "Its author can check it with `solve`.",
+                msg("The project's own setup failed: {reason} {output}", {
+                    reason: failure.text ?? failure.message,
+                    output: failure.output.slice(-300),
+                }),
+                msg("Its author can check it with `solve`."),
             );
         await layIn(guest.agent, files, signal);
         this.#checker.attach(guest);
     }
 
-    async test(item: Step): Promise<ItemResult> {
+    async test(item: Step): Promise<ShownItem> {
         const began = performance.now();
         const found = await this.#run(item);
         if (found.status === "passed") this.requests.forgetMissingImage();
@@ -144,17 +161,26 @@ class ItemTester {
         const doubt =
             this.requests.obstacle ??
             (isSlow && (await this.#staysBusy())
-                ? "The machine was still busy, so it may have been too slow."
+                ? msg("The machine was still busy, so it may have been too slow.")
                 : undefined);
-        return doubt ? result("review", `${doubt} The test said: ${found.why}`, found.log) : found;
+        return doubt
+            ? result(
+                  "review",
+                  sentences(doubt, msg("The test said: {reason}", { reason: found.text ?? found.why ?? "" })),
+                  found.log,
+              )
+            : found;
     }
 
-    async #run(item: Step): Promise<ItemResult> {
+    async #run(item: Step): Promise<ShownItem> {
         const failure = await this.#set(item.prepare);
         if (failure) {
-            const { act, message, output, hasExited } = failure;
-            const what = act.kind === "run" ? `\`${act.command}\` failed.` : `${act.path} could not be written.`;
-            return result(hasExited ? "failed" : "review", `${what} ${message}`, output);
+            const { act, message, text = message, output, hasExited } = failure;
+            const what =
+                act.kind === "run"
+                    ? msg("`{command}` failed.", { command: act.command })
+                    : msg("{path} could not be written.", { path: act.path });
+            return result(hasExited ? "failed" : "review", sentences(what, text), output);
         }
         const observed = { commands: [], answers: new Map<string, string>(), began: 0 };
         const results = await checkInTime(this.#checker.check, item, observed, {
@@ -163,9 +189,9 @@ class ItemTester {
         });
         const first = results.find(one => one.result.status !== "pass")?.result;
         if (!first) return { status: "passed" };
-        if (first.status !== "fail") return result("review", first.message);
+        if (first.status !== "fail") return result("review", textsOf(first).message);
         const isOurs = first.code.endsWith(".timeout") || first.code === "script.cannot-start";
-        return result(isOurs ? "review" : "failed", first.message, first.excerpt);
+        return result(isOurs ? "review" : "failed", textsOf(first).message, first.excerpt);
     }
 
     async #set(scene: Scene | undefined): Promise<SceneFailure | undefined> {

@@ -1,7 +1,9 @@
 import { limited } from "../../shared/async/abort";
 import { adviceFor, RUN_AGAIN } from "../../shared/advice";
-import { asDrydockError, DrydockError, isAbort } from "../../shared/errors";
+import { asDrydockError, DrydockError, isAbort, textWithAdviceOf } from "../../shared/errors";
+import { authored, msg } from "../../shared/i18n/message";
 import type { ExpectationResult } from "../checks/check";
+import { saying } from "../checks/outcome";
 import { stepLimit } from "../checks/runner/run";
 import type { Step } from "../format/lesson";
 import type { CheckStep, Observed } from "./runner";
@@ -17,8 +19,8 @@ export async function checkInTime(
     const late = () =>
         new DrydockError(
             "check.timeout",
-            `The checks did not finish within ${milliseconds / 1000} s.`,
-            adviceFor({ page: "Try again. If that fails too, restart the machine.", commandLine: RUN_AGAIN }),
+            msg("The checks did not finish within {seconds} s.", { seconds: milliseconds / 1000 }),
+            adviceFor({ page: msg("Try again. If that fails too, restart the machine."), commandLine: RUN_AGAIN }),
         );
     try {
         return await limited(both => check(step, observed, { signal: both, ...options }), {
@@ -29,12 +31,13 @@ export async function checkInTime(
     } catch (thrown) {
         signal.throwIfAborted();
         if (isAbort(thrown)) throw thrown;
-        const error = asDrydockError(thrown, "check.failed", "The checks could not run.", "Try again.");
+        const error = asDrydockError(thrown, "check.failed", msg("The checks could not run."), msg("Try again."));
         return [
             {
                 kind: "step",
                 describes: step.goal,
-                result: { status: "error", code: error.code, message: `${error.message} ${error.advice}` },
+                description: authored(step.goal),
+                result: { status: "error", code: error.code, ...saying(textWithAdviceOf(error)) },
             },
         ];
     }

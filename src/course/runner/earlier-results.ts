@@ -1,6 +1,7 @@
 /** What a student achieved in other versions of a lesson. It no longer counts, but stays on their record. */
 import { DrydockError } from "../../shared/errors";
 import type { StoredProgress, VersionProgress } from "../../shared/storage/stores";
+import { msg } from "../../shared/i18n/message";
 import { hadHelp, type HelpUsed } from "./scoring/help";
 import { scoreOf } from "./scoring/score";
 
@@ -42,11 +43,17 @@ function resultOf(progress: VersionProgress): EarlierResult | undefined {
 export function versionNotice(progress: StoredProgress, before: number): DrydockError | undefined {
     const result = earlierResults(progress).find(({ version }) => version === before);
     if (!result) return undefined;
-    const steps = result.passed === 1 ? "The step" : `The ${result.passed} steps`;
     const resumed = Object.keys(progress.passed).length > 0;
     return new DrydockError(
         "progress.other-version",
-        `This lesson has changed, so ${resumed ? `you continue where you left version ${progress.version}` : "it starts again at its first step"}.`,
-        `${steps} that you passed in version ${before} ${result.passed === 1 ? "stays" : "stay"} on your record. Your files are unchanged.`,
+        resumed
+            ? msg("This lesson has changed, so you continue where you left version {version}.", {
+                  version: progress.version,
+              })
+            : msg("This lesson has changed, so it starts again at its first step."),
+        msg(
+            "{steps, plural, one {The step that you passed in version {version} stays on your record.} other {The # steps that you passed in version {version} stay on your record.}} Your files are unchanged.",
+            { steps: result.passed, version: before },
+        ),
     );
 }

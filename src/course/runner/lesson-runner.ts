@@ -14,6 +14,7 @@ import { beganAt, StepRecord } from "./attempt";
 import { AutoCheck } from "./auto-check";
 import { checkInTime } from "./check-in-time";
 import type { ProgressStore, StoredProgress } from "../../shared/storage/stores";
+import { msg } from "../../shared/i18n/message";
 import type { CheckStep, EngineMemory, Gap, LessonState, LiveEngine, Observed, StepState } from "./runner";
 import { lessonState, waitsFor } from "./lesson-state";
 import { loadProgress, noProgress, ProgressSaver, readProgress, type LoadedProgress } from "./progress/progress";
@@ -97,7 +98,8 @@ class LessonEngine implements LiveEngine {
     async check(stepId: string, signal?: AbortSignal): Promise<StepState> {
         const record = this.#record(stepId);
         signal?.throwIfAborted();
-        if (this.#disposed) throw new DrydockError("engine.closed", "The lesson has been closed.", "Open it again.");
+        if (this.#disposed)
+            throw new DrydockError("engine.closed", msg("The lesson has been closed."), msg("Open it again."));
         if (waitsFor(record.step, this.#records).length > 0 && record.passedAt === undefined)
             return this.#stateOf(record);
         if (!this.#mayCheck(stepId)) throw sceneNotSet();
@@ -185,8 +187,8 @@ class LessonEngine implements LiveEngine {
         if (!step)
             throw new DrydockError(
                 "engine.unknown-question",
-                `This lesson has no question "${questionId}".`,
-                "Reload the page.",
+                msg('This lesson has no question "{question}".', { question: questionId }),
+                msg("Reload the page."),
             );
         const question = step.questions.find(({ id }) => id === questionId)!;
         const text = storedAnswer(question, given);
@@ -394,8 +396,8 @@ class LessonEngine implements LiveEngine {
         if (!record)
             throw new DrydockError(
                 "engine.unknown-step",
-                `The lesson "${this.#lesson.id}" has no step "${stepId}".`,
-                "Reload the page.",
+                msg('The lesson "{lesson}" has no step "{step}".', { lesson: this.#lesson.id, step: stepId }),
+                msg("Reload the page."),
             );
         return record;
     }
@@ -430,6 +432,6 @@ class LessonEngine implements LiveEngine {
 const sceneNotSet = () =>
     new DrydockError(
         "engine.scene-not-set",
-        "Setup for this step has not finished, so there is nothing to check.",
-        "Check again when setup has finished.",
+        msg("Setup for this step has not finished, so there is nothing to check."),
+        msg("Check again when setup has finished."),
     );

@@ -5,6 +5,7 @@ import type { Stop } from "../../shared/async/lifetime";
 import type { Readable } from "../../shared/state/store";
 import type { Lesson, Step } from "../format/lesson";
 import type { StoredProgress } from "../../shared/storage/stores";
+import type { Translatable } from "../../shared/i18n/message";
 import type { EarlierResult } from "./earlier-results";
 import type { Prices, Score } from "./scoring/score";
 
@@ -36,7 +37,7 @@ export interface LessonState {
     /** The first answer to each prediction, by question id. */
     predictions: Readonly<Record<string, string>>;
     /** Why the current answer to a prediction is wrong, once the student has seen the outcome; by question id. */
-    explanations: Readonly<Record<string, string>>;
+    explanations: Readonly<Record<string, Translatable>>;
     /** Scenes that were set for this student before, in this machine or another; see lesson-setups.ts for the places. */
     scenesSet: Readonly<Record<string, boolean>>;
     points: { earned: number; possible: number };

@@ -1,7 +1,7 @@
 /** Notes what a check asks and what it is answered, for the lesson's author. */
 import { shellWords } from "../checks/outcome";
 import type { CheckSources } from "../checks/runner/run";
-import { plural } from "../../shared/text/plural";
+import { english } from "../../shared/i18n/translate";
 
 export interface Seen {
     /** `docker.containers.inspect("web")` */
@@ -125,4 +125,6 @@ function shown(value: unknown): string {
 }
 
 const limited = (text: string): string =>
-    text.length <= KEPT ? text : `${text.slice(0, KEPT)}\n… ${plural(text.length - KEPT, "more character")}`;
+    text.length <= KEPT
+        ? text
+        : `${text.slice(0, KEPT)}\n… ${english("{count, plural, one {# more character} other {# more characters}}", { count: text.length - KEPT })}`;

@@ -1,7 +1,9 @@
 /** Sets a scene in the guest: its files, then its commands. The page and `solve` do it in the same way. */
 import type { Agent } from "../../machine/agent/agent";
 import { limited } from "../../shared/async/abort";
-import { DrydockError, messageOf } from "../../shared/errors";
+import { DrydockError, textWithAdviceOf } from "../../shared/errors";
+import { msg, type Translatable } from "../../shared/i18n/message";
+import { inEnglish } from "../../shared/i18n/translate";
 import type { FileContent } from "../format/file-tree";
 import type { Scene } from "../format/setup";
 import { WORKSPACE } from "../workspace/workspace";
@@ -17,8 +19,10 @@ export const actsOf = ({ files, run }: Pick<Scene, "files" | "run">): SceneAct[]
 /** The act that did not succeed; the ones after it were not tried. */
 export interface SceneFailure {
     act: SceneAct;
-    /** What happened, one sentence. */
+    /** What happened, one sentence in English. */
     message: string;
+    /** The same, for the student. */
+    text?: Translatable;
     /** The last lines that the command printed. */
     output: string;
     /** The command ran to its end, so neither a timeout nor the machine is the cause. */
@@ -45,6 +49,8 @@ const COMMAND_MINUTES = 10;
 /** Lines of a command's output that are shown. */
 const LINES = 20;
 
+const worded = (text: Translatable): Pick<SceneFailure, "message" | "text"> => ({ message: inEnglish(text), text });
+
 /** Resolves to undefined when the scene is set. Rejects only with the signal's reason. */
 export async function setScene(
     scene: Scene,
@@ -65,7 +71,7 @@ export async function setScene(
             signal?.throwIfAborted();
             return {
                 act,
-                message: thrown instanceof DrydockError ? `${thrown.message} ${thrown.advice}` : messageOf(thrown),
+                ...worded(textWithAdviceOf(thrown)),
                 output: "",
             };
         }
@@ -86,8 +92,10 @@ async function runCommand(
     const late = () =>
         new DrydockError(
             "scene.timeout",
-            `The command did not exit within ${COMMAND_MINUTES} minutes.`,
-            "Try again when nothing else is running.",
+            msg("The command did not exit within {minutes, plural, one {# minute} other {# minutes}}.", {
+                minutes: COMMAND_MINUTES,
+            }),
+            msg("Try again when nothing else is running."),
         );
     // one stream, in the order in which it was printed, as a terminal would show it
     const argv = ["sh", "-c", `exec 2>&1\n${command}`];
@@ -99,7 +107,7 @@ async function runCommand(
     if (code === 0) return undefined;
     const output = `${stdout}${stderr}`.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, "").trimEnd();
     return {
-        message: `The command exited with code ${code}.`,
+        ...worded(msg("The command exited with code {code}.", { code })),
         output: output.split("\n").slice(-LINES).join("\n"),
         hasExited: true,
     };

@@ -5,7 +5,9 @@ import { delay, within } from "../../shared/async/abort";
 import type { Stop } from "../../shared/async/lifetime";
 import type { MissedImage } from "../../shared/domain/missing-image";
 import type { Feed } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
 import type { ExpectationResult, RunningCommand } from "../checks/check";
+import { withoutTexts } from "../checks/runner/results";
 import { runChecks, type CheckSources } from "../checks/runner/run";
 import { createDocker } from "../../machine/docker/client";
 import type { Docker, DockerEvent } from "../../machine/docker/docker";
@@ -59,8 +61,8 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
         if (!guest)
             throw new DrydockError(
                 "check.no-machine",
-                "The machine is not ready yet.",
-                "Check again when the status line says that the engine is ready.",
+                msg("The machine is not ready yet."),
+                msg("Check again when the status line says that the engine is ready."),
             );
         const { agent, docker, events } = guest;
         return {
@@ -134,7 +136,7 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
             for (const expectation of expect) {
                 const seen: Seen[] = [];
                 const [result] = await runChecks([expectation], noted(sourcesNow(observed), seen), { signal });
-                tried.push({ result: result!, seen });
+                tried.push({ result: withoutTexts(result!), seen });
             }
             return tried;
         },

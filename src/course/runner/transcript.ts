@@ -5,8 +5,11 @@ import { isNewerDatabase } from "../../shared/browser/brief-database";
 import { DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
 import { Signal, type Readable } from "../../shared/state/store";
-import type { CommandRecord } from "../checks/check";
+import { storedText } from "../../shared/i18n/stored-text";
+import type { CommandRecord, ExpectationResult } from "../checks/check";
+import { withoutTexts } from "../checks/runner/results";
 import type { KeptTranscripts } from "../../shared/storage/saved-transcripts";
+import { msg } from "../../shared/i18n/message";
 import type { LessonState } from "./runner";
 
 const resultSchema = v.variant("status", [
@@ -66,6 +69,29 @@ export type TranscriptEntry = v.InferOutput<typeof entrySchema>;
 
 const isEntry = (entry: unknown): entry is TranscriptEntry => v.is(entrySchema, entry);
 
+export type CheckEntry = Extract<TranscriptEntry, { kind: "check" }>;
+
+/** A stored result may have `description` and `texts` too. Whatever they hold, its English can be read. */
+type StoredResult = CheckEntry["results"][number] & {
+    description?: unknown;
+    result: { texts?: { message?: unknown; expected?: unknown; found?: unknown } | null };
+};
+
+function withTexts({ description, ...one }: StoredResult): ExpectationResult {
+    const { result } = one;
+    const texts = {
+        message: storedText(result.texts?.message, result.message),
+        ...(result.status === "fail" && {
+            expected: storedText(result.texts?.expected, result.expected),
+            found: storedText(result.texts?.found, result.found),
+        }),
+    };
+    return { ...one, description: storedText(description, one.describes), result: { ...result, texts } };
+}
+
+/** A check as the student reads it again. */
+export type ShownCheck = Omit<CheckEntry, "results"> & { results: ExpectationResult[] };
+
 export class Transcript {
     /** Of this visit, for where the browser keeps nothing. */
     readonly #here: TranscriptEntry[] = [];
@@ -111,8 +137,21 @@ export class Transcript {
         });
     }
 
-    /** Everything that happened, oldest first, also in earlier visits. Never rejects. */
+    /** Everything that happened, oldest first, also in earlier visits; in English, for staff. Never rejects. */
     async entries(): Promise<TranscriptEntry[]> {
+        return (await this.#stored()).map(entry =>
+            entry.kind === "check" ? { ...entry, results: entry.results.map(withoutTexts<StoredResult>) } : entry,
+        );
+    }
+
+    /** The checks among `entries`, with messages that can be translated. Never rejects. */
+    async checks(): Promise<ShownCheck[]> {
+        return (await this.#stored()).flatMap(entry =>
+            entry.kind === "check" ? { ...entry, results: entry.results.map(withTexts) } : [],
+        );
+    }
+
+    async #stored(): Promise<TranscriptEntry[]> {
         await this.#saving;
         if (this.#refused) return [...this.#here];
         try {
@@ -145,16 +184,18 @@ export class Transcript {
 const damaged = () =>
     new DrydockError(
         "transcript.damaged",
-        "Some entries of this lesson's transcript cannot be read.",
-        "The transcript leaves them out. They stay in this browser.",
+        msg("Some entries of this lesson's transcript cannot be read."),
+        msg("The transcript leaves them out. They stay in this browser."),
     );
 
 const newer = (cause: unknown) =>
     new DrydockError(
         "transcript.newer",
-        "A newer version of Drydock saved your transcripts, and this version cannot read them.",
+        msg("A newer version of Drydock saved your transcripts, and this version cannot read them."),
         adviceFor({
-            page: "Reload the page to get the newer version. They stay as they are; until then, the transcript shows only this visit.",
+            page: msg(
+                "Reload the page to get the newer version. They stay as they are; until then, the transcript shows only this visit.",
+            ),
             commandLine: "Update Drydock. They stay as they are.",
         }),
         { cause },

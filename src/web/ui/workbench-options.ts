@@ -1,7 +1,7 @@
 /** What the interface is made of, and the lessons that its menu lists. */
 import type { ProjectFiles } from "../../course/project/submitted-files";
 import type { RubricOptions } from "../../course/project/run-rubric";
-import type { RubricRun } from "../../course/project/results";
+import type { ShownRun } from "../../course/project/results";
 import type { Lesson } from "../../course/format/lesson";
 import type { Readable } from "../../shared/state/store";
 import type { CourseIndex } from "../../course/format/packaging/packed-course";
@@ -44,7 +44,7 @@ export interface WorkbenchOptions {
         project: Lesson,
         files: ProjectFiles,
         options: Pick<RubricOptions, "signal" | "onItem">,
-    ) => Promise<RubricRun>;
+    ) => Promise<ShownRun>;
     /** Terminals of the kept machine that the page continues. */
     terminals?: readonly RecalledTerminal[] | undefined;
     /** Only in an author's preview. */

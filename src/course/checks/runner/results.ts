@@ -1,6 +1,14 @@
 /** Results for other programs: Exercism's results.json, version 3, with points and durations added. */
 import type { ExpectationResult } from "../check";
 
+/** Only the English, for staff and programs: the messages would double its size, and are no documented format. */
+export function withoutTexts<One extends { description?: unknown; result: { texts?: unknown } }>(one: One): One {
+    const english = { ...one, result: { ...one.result } };
+    delete english.description;
+    delete english.result.texts;
+    return english;
+}
+
 export interface StepResults {
     id: string;
     title: string;

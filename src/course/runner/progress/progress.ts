@@ -4,6 +4,7 @@ import { asDrydockError, DrydockError } from "../../../shared/errors";
 import { scoringSchema } from "../../format/schema/course-schema";
 import type { Lesson } from "../../format/lesson";
 import type { ProgressStore, StoredProgress, VersionProgress } from "../../../shared/storage/stores";
+import { msg } from "../../../shared/i18n/message";
 import { versionNotice } from "../earlier-results";
 import type { ScoredLesson } from "../scoring/score";
 
@@ -147,8 +148,8 @@ export async function loadProgress(store: ProgressStore, lesson: Lesson): Promis
                 asDrydockError(
                     thrown,
                     "progress.unreadable",
-                    "Your saved progress could not be read.",
-                    "The lesson starts from its first step. Your files are not affected.",
+                    msg("Your saved progress could not be read."),
+                    msg("The lesson starts from its first step. Your files are not affected."),
                 ),
             ],
             unread: true,
@@ -174,15 +175,15 @@ export async function loadProgress(store: ProgressStore, lesson: Lesson): Promis
 const newerProgress = () =>
     new DrydockError(
         "progress.newer",
-        "A newer version of Drydock saved your progress in this lesson, and this version cannot read it.",
-        "The lesson starts from its first step. The newer record is set aside in this browser, not deleted.",
+        msg("A newer version of Drydock saved your progress in this lesson, and this version cannot read it."),
+        msg("The lesson starts from its first step. The newer record is set aside in this browser, not deleted."),
     );
 
 const damagedProgress = () =>
     new DrydockError(
         "progress.damaged",
-        "Your saved progress in this lesson is damaged.",
-        "Drydock has recovered what it could. The damaged record is set aside in this browser, not deleted.",
+        msg("Your saved progress in this lesson is damaged."),
+        msg("Drydock has recovered what it could. The damaged record is set aside in this browser, not deleted."),
     );
 
 /** Saves the newest progress; intermediate states are not written. */
@@ -237,8 +238,8 @@ export class ProgressSaver {
                     asDrydockError(
                         thrown,
                         "progress.not-saved",
-                        "Your progress could not be saved.",
-                        "Continue, and keep this tab open. Drydock tries again at the next step.",
+                        msg("Your progress could not be saved."),
+                        msg("Continue, and keep this tab open. Drydock tries again at the next step."),
                     ),
                 );
             }

@@ -1,7 +1,7 @@
 /** Runs a project's tests in a second VM, so that nothing but the files can make them pass. */
 import type { Lesson } from "../../../course/format/lesson";
 import { RequestWatch } from "../../../course/project/request-watch";
-import type { RubricRun } from "../../../course/project/results";
+import type { ShownRun } from "../../../course/project/results";
 import { runRubric, type RubricOptions } from "../../../course/project/run-rubric";
 import type { ProjectFiles } from "../../../course/project/submitted-files";
 import { openGuest } from "../../../machine/guest/guest";
@@ -18,7 +18,7 @@ export async function testInTab(
     project: Lesson,
     files: ProjectFiles,
     { signal, onItem }: Pick<RubricOptions, "signal" | "onItem">,
-): Promise<RubricRun> {
+): Promise<ShownRun> {
     await abortable(packs.forLiveSetup(project), signal);
     const { internet, hasRealImages } = testInternet(project);
     const requests = new RequestWatch();
@@ -26,7 +26,9 @@ export async function testInTab(
     try {
         const guest = await openGuest(machine, { internet: requests.watch(internet), signal });
         if (hasRealImages) await guest.engineReady(signal).then(() => renamePreloadedImages(guest.agent, signal));
-        return await runRubric(project, files, guest, { signal, onItem, requests }).finally(guest.close);
+        return await runRubric(project, files, guest, { signal, onItem, requests, withTexts: true }).finally(
+            guest.close,
+        );
     } finally {
         await machine.stop();
     }

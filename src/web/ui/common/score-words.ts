@@ -1,10 +1,12 @@
 /** Points and help in words, the same wherever a result appears. */
-import { list, msg, type Message } from "../../../shared/i18n/message";
+import { list, msg, type List, type Message } from "../../../shared/i18n/message";
 import { t, translate } from "../../../shared/i18n/translate";
 import type { HelpUsed } from "../../../course/runner/scoring/help";
 
 /** "2 hints, 1 solution applied, 3 wrong guesses"; "" if there was none. */
-export function helpWords({ hints, solutionsShown, solutionsApplied, wrongGuesses }: HelpUsed): string {
+export const helpWords = (help: HelpUsed): string => translate(helpText(help));
+
+export function helpText({ hints, solutionsShown, solutionsApplied, wrongGuesses }: HelpUsed): List {
     const onlyShown = solutionsShown - solutionsApplied;
     const used: (false | Message)[] = [
         hints > 0 && msg("{count, plural, one {# hint} other {# hints}}", { count: hints }),
@@ -15,7 +17,7 @@ export function helpWords({ hints, solutionsShown, solutionsApplied, wrongGuesse
             msg("{count, plural, one {# wrong guess} other {# wrong guesses}}", { count: wrongGuesses }),
     ];
     const items = used.filter(words => words !== false);
-    return translate(list(items, "commas"));
+    return list(items, "commas");
 }
 
 /** "1.8 of 2 points" */

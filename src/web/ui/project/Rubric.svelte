@@ -1,11 +1,14 @@
 <!-- A project's items, in place of a lesson's steps. -->
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { locale, t, translate } from "../../../shared/i18n/translate";
     import { sumPoints } from "../../../course/runner/scoring/score";
     import { addressOf } from "../routes/address";
     import { getClassSlots } from "../class/slots";
     import { getWorkbench } from "../context";
     import { lessonSubject } from "../hand-in/hand-in-view.svelte";
     import HandInButton from "../hand-in/HandInButton.svelte";
+    import Rich from "../translation/Rich.svelte";
     import { projectViewOf } from "./project-view.svelte";
     import RubricItem from "./RubricItem.svelte";
 
@@ -21,31 +24,39 @@
 </script>
 
 <div class="run">
-    {#if running}<button class="button" onclick={running.stop}>Stop the tests</button>
-    {:else}<button class="button primary" onclick={() => project.runAll()}>Run all tests</button>{/if}
+    {#if running}<button class="button" onclick={running.stop}>{t("Stop the tests")}</button>
+    {:else}<button class="button primary" onclick={() => project.runAll()}>{t("Run all tests")}</button>{/if}
     <p role="status">
         {#if running}{running.item === undefined
-                ? "Starting a fresh machine…"
-                : `Testing: ${lesson.steps.find(({ id }) => id === running.item)?.title ?? ""}`}
-        {:else if last}<b>{earned} of {possible} tested points</b>, {new Date(last.at).toLocaleString([], {
-                dateStyle: "medium",
-                timeStyle: "short",
-            })}
-        {:else}They run on your files, in a fresh machine.{/if}
+                ? t("Starting a fresh machine…")
+                : t("Testing: {item}", { item: lesson.steps.find(({ id }) => id === running.item)?.title ?? "" })}
+        {:else if last}<Rich
+                text={msg(
+                    "<b>{earned, number} of {possible, plural, one {# tested point} other {# tested points}}</b>, {time}",
+                    {
+                        earned,
+                        possible,
+                        time: new Date(last.at).toLocaleString(locale(), { dateStyle: "medium", timeStyle: "short" }),
+                    },
+                )}
+            />
+        {:else}{t("They run on your files, in a fresh machine.")}{/if}
     </p>
-    {#each (!running && last?.notes) || [] as note, index (index)}<p class="note">{note}</p>{/each}
+    {#each (!running && (last?.noteTexts ?? last?.notes)) || [] as note, index (index)}<p class="note">
+            {translate(note)}
+        </p>{/each}
 </div>
 {#each lesson.steps as step (step.id)}
     <RubricItem {step} result={(running ?? last)?.items[step.id]} isRunning={running?.item === step.id} />
 {/each}
 <footer>
-    <p>Your mark comes from the files that you submit, not from these runs.</p>
+    <p>{t("Your mark comes from the files that you submit, not from these runs.")}</p>
     {#if inClass?.name === undefined && workbench.startPage?.list.handIns}
         <div><HandInButton handIns={workbench.startPage.list.handIns} subject={lessonSubject(lesson)} /></div>
     {/if}
     <details>
-        <summary>Run the tests on your own computer</summary>
-        <p>In a copy of Drydock, with your project's folder for FOLDER:</p>
+        <summary>{t("Run the tests on your own computer")}</summary>
+        <p>{t("In a copy of Drydock, with your project's folder for FOLDER:")}</p>
         <pre>npm run drydock -- check FOLDER --project "{address}"</pre>
     </details>
 </footer>
@@ -63,7 +74,7 @@
         color: var(--ink-2);
         font-size: var(--text-m);
     }
-    b {
+    .run :global(b) {
         color: var(--ink);
         font-weight: 500;
     }

@@ -1,14 +1,14 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import type { Step } from "../../../course/format/lesson";
-    import type { ItemResult } from "../../../course/project/results";
-    import { plural } from "../common/format";
+    import type { ShownItem } from "../../../course/project/results";
     import { getWorkbench } from "../context";
     import Help from "../lesson/Help.svelte";
     import Prose from "../lesson/Prose.svelte";
     import StepMark from "../lesson/StepMark.svelte";
     import TestResult from "./TestResult.svelte";
 
-    let { step, result, isRunning }: { step: Step; result: ItemResult | undefined; isRunning: boolean } = $props();
+    let { step, result, isRunning }: { step: Step; result: ShownItem | undefined; isRunning: boolean } = $props();
     const view = getWorkbench().lesson;
     const current = $derived(view.current?.id === step.id);
     const hints = $derived(view.state.hintsShown[step.id] ?? 0);
@@ -16,7 +16,13 @@
     const mark = $derived(
         isRunning ? "checking" : isPassed ? "passed" : result?.status === "failed" ? "failed" : "open",
     );
-    const kind = $derived(step.manual ? " · by hand" : step.hiddenItem ? " · hidden" : "");
+    const kind = $derived(
+        step.manual
+            ? ` · ${t("by hand", undefined, "how an item is marked")}`
+            : step.hiddenItem
+              ? ` · ${t("hidden", undefined, "an item of a project")}`
+              : "",
+    );
 </script>
 
 <section id="step-{step.id}" aria-labelledby="step-{step.id}-title">
@@ -28,20 +34,22 @@
         >
             <StepMark {mark} {current} />
             <span class="title" id="step-{step.id}-title" lang={view.lesson.language}>{step.title}</span>
-            <span class="side">{plural(step.points, "point")}{kind}</span>
+            <span class="side"
+                >{t("{count, plural, one {# point} other {# points}}", { count: step.points })}{kind}</span
+            >
         </button>
     </h2>
     <div class="body">
         {#if current}
             {#if step.prose}<Prose markdown={step.prose} />{/if}
-            <p class="goal"><span>Goal</span> <span lang={view.lesson.language}>{step.goal}</span></p>
+            <p class="goal"><span>{t("Goal")}</span> <span lang={view.lesson.language}>{step.goal}</span></p>
         {/if}
         {#if result && result.status !== "passed"}<TestResult {result} />{/if}
         {#if current}
             {#if hints < step.hints.length}
                 <div>
                     <button class="button" onclick={() => view.showHint(step.id)}
-                        >{hints === 0 ? "Hint" : "Next hint"}</button
+                        >{hints === 0 ? t("Hint") : t("Next hint")}</button
                     >
                 </div>
             {/if}

@@ -1,16 +1,28 @@
 <!-- Why a project's test did not pass. Its text comes partly from the student's programs. -->
 <script lang="ts">
-    import { STATUS_WORDS, type ItemResult } from "../../../course/project/results";
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import type { ShownItem } from "../../../course/project/results";
 
-    let { result }: { result: ItemResult } = $props();
+    let { result }: { result: ShownItem } = $props();
+
+    const STATUSES: Record<ShownItem["status"], [alone: Message, beforeReason: Message]> = {
+        passed: [msg("passed", undefined, "a test"), msg("passed.", undefined, "a test")],
+        failed: [msg("failed", undefined, "a test"), msg("failed.", undefined, "a test")],
+        "not-run": [msg("not run", undefined, "a test"), msg("not run.", undefined, "a test")],
+        review: [msg("needs review", undefined, "a test"), msg("needs review.", undefined, "a test")],
+    };
 </script>
 
-<p><b class={result.status}>{STATUS_WORDS[result.status]}{result.why ? "." : ""}</b> {result.why}</p>
+<p>
+    <b class={result.status}>{translate(STATUSES[result.status][result.why ? 1 : 0])}</b>
+    {translate(result.text ?? result.why ?? "")}
+</p>
 {#if result.log}
     <details>
-        <summary>Log</summary>
+        <summary>{t("Log", undefined, "noun")}</summary>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-        <pre tabindex="0" aria-label="Log">{result.log}</pre>
+        <pre tabindex="0" aria-label={t("Log", undefined, "noun")}>{result.log}</pre>
     </details>
 {/if}
 

@@ -1,15 +1,16 @@
 /** "Run all tests", and what its last run found. */
-import * as v from "valibot";
-import { rubricRunSchema, type RubricRun } from "../../../course/project/results";
+import type { ShownRun } from "../../../course/project/results";
 import type { ProjectFiles } from "../../../course/project/submitted-files";
 import { readSelection, select, type Incoming } from "../../../course/workspace/transfer/incoming";
 import { TOTAL_LIMIT, type Listing } from "../../../course/workspace/workspace";
 import { profileStorage } from "../../../shared/browser/profile";
 import { KeptValues } from "../../../shared/storage/saved-values";
+import { msg } from "../../../shared/i18n/message";
 import { explain } from "../common/explain";
 import type { LessonView } from "../lesson/lesson-view.svelte";
 import type { Notices } from "../common/notices.svelte";
 import type { WorkbenchOptions } from "../workbench-options";
+import { parseSavedRun, type SavedRun } from "./saved-run";
 
 /** The part of the workbench that a run needs. */
 interface Workbench {
@@ -19,23 +20,16 @@ interface Workbench {
     listFiles(): Promise<Listing>;
 }
 
-const savedSchema = v.pipe(
-    v.string(),
-    v.parseJson(),
-    v.object({ version: v.number(), at: v.number(), ...rubricRunSchema.entries }),
-);
-type SavedRun = v.InferOutput<typeof savedSchema>;
-
 async function submittedFiles(listing: Listing): Promise<ProjectFiles> {
     const entries = listing.entries.flatMap(({ kind, path, size }): Incoming[] =>
         kind === "file" ? [{ kind, path, size, read: () => listing.read(path, TOTAL_LIMIT) }] : [],
     );
-    return readSelection(await select(entries, "The workspace"));
+    return readSelection(await select(entries, msg("The workspace")));
 }
 
 export class ProjectView {
     /** `item`: undefined while the VM starts. */
-    running = $state.raw<{ item: string | undefined; items: RubricRun["items"]; stop: () => void }>();
+    running = $state.raw<{ item: string | undefined; items: ShownRun["items"]; stop: () => void }>();
     #last = $state.raw<SavedRun>();
     readonly #kept: KeptValues;
     readonly #key: string;
@@ -46,7 +40,7 @@ export class ProjectView {
     ) {
         this.#kept = new KeptValues(profileStorage, error => explain(workbench.notices, error));
         this.#key = `drydock.project-run.${view.lesson.id}`;
-        this.#last = this.#kept.read(this.#key, "last run of the tests", text => v.parse(savedSchema, text));
+        this.#last = this.#kept.read(this.#key, "last run of the tests", parseSavedRun);
     }
 
     /** undefined after a reset or a new version, which the progress shows. */

@@ -1,5 +1,6 @@
-/** A lesson's transcript as text: Markdown for people, results.json for programs. */
+/** A lesson's transcript as text: Markdown for people, results.json for programs. It goes to staff, so it is English. */
 import { answerText } from "../../../shared/domain/choice-ids";
+import { english, inEnglish } from "../../../shared/i18n/translate";
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { toResultsFile, type ResultsFile } from "../../../course/checks/runner/results";
 import type { EarlierResult } from "../../../course/runner/earlier-results";
@@ -9,8 +10,7 @@ import type { HelpUsed } from "../../../course/runner/scoring/help";
 import { staffTypingWords } from "../../../course/runner/staff-typing";
 import type { TranscriptEntry } from "../../../course/runner/transcript";
 import type { Scoring } from "../../../course/format/schema/course-schema";
-import { plural } from "../common/format";
-import { helpWords, pointsWords } from "../common/score-words";
+import { helpText } from "../common/score-words";
 
 /** A failed check that the student thinks is wrong. */
 export interface Doubted {
@@ -43,11 +43,19 @@ function resultLines({ describes, result }: ExpectationResult): string[] {
 }
 
 /** " (2 hints)"; "" if there was none. */
-const helpAside = (help: HelpUsed | undefined): string => (help && helpWords(help) ? ` (${helpWords(help)})` : "");
+function helpAside(help: HelpUsed | undefined): string {
+    const words = help && inEnglish(helpText(help));
+    return words ? ` (${words})` : "";
+}
+
+const stepCount = (count: number): string => english("{count, plural, one {# step} other {# steps}}", { count });
+
+const pointsWords = (earned: number, possible: number): string =>
+    english("{earned} of {possible, plural, one {# point} other {# points}}", { earned, possible });
 
 function earlierLine({ version, passed, at, totals, help }: EarlierResult): string {
-    const steps = totals ? `${passed} of ${plural(totals.steps, "step")}` : plural(passed, "step");
-    const points = totals?.possible ? `, ${totals.earned} of ${plural(totals.possible, "point")}` : "";
+    const steps = totals ? `${passed} of ${stepCount(totals.steps)}` : stepCount(passed);
+    const points = totals?.possible ? `, ${pointsWords(totals.earned, totals.possible)}` : "";
     return `- version ${version}: ${steps} passed${points}${helpAside(help)}, last on ${time.format(at)}`;
 }
 
@@ -76,10 +84,8 @@ export function transcriptMarkdown(
     return [
         `# ${lesson.title}`,
         "",
-        `Lesson \`${lesson.id}\`, version ${lesson.version}. ${passed} of ${plural(lesson.steps.length, "step")} passed${
-            lesson.practice || isExamLesson(lesson.id)
-                ? ""
-                : `, ${points.earned} of ${plural(points.possible, "point")}`
+        `Lesson \`${lesson.id}\`, version ${lesson.version}. ${passed} of ${stepCount(lesson.steps.length)} passed${
+            lesson.practice || isExamLesson(lesson.id) ? "" : `, ${pointsWords(points.earned, points.possible)}`
         }${helpAside(score.help)}.`,
         "",
         "## Steps",

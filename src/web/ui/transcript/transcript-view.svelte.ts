@@ -1,3 +1,4 @@
+import type { ShownCheck } from "../../../course/runner/transcript";
 import { saveFile } from "../common/save-file";
 import type { OpenLesson } from "../open-lesson";
 import { doubtMarkdown, transcriptMarkdown, transcriptResults, type Doubted } from "./texts";
@@ -10,6 +11,7 @@ export class TranscriptView {
     #format = $state<TranscriptFormat>("markdown");
     #text = $state("");
     #doubted = $state.raw<Doubted>();
+    #checks = $state.raw<ShownCheck[]>([]);
 
     constructor(
         private readonly lesson: () => Pick<OpenLesson, "engine" | "transcript">,
@@ -38,8 +40,14 @@ export class TranscriptView {
         return this.#doubted;
     }
 
+    /** The checks in the text, to be read in the student's language. */
+    get checks(): readonly ShownCheck[] {
+        return this.#checks;
+    }
+
     async open(doubted?: Doubted): Promise<void> {
         this.#doubted = doubted;
+        this.#checks = await this.lesson().transcript.checks();
         await this.choose("markdown");
         this.#shown = true;
     }
