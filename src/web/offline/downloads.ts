@@ -1,6 +1,7 @@
 /** The student's downloads: what they ask for is recorded, and a sync follows. All tabs of the site share them. */
 import { delay } from "../../shared/async/abort";
 import { asDrydockError, DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { Store } from "../../shared/state/store";
 import { NO_ROOM, noRoom, UNREACHABLE } from "./errors";
 import { allFiles, bytesOf, lessonsOf, type Plan } from "./plan";
@@ -209,6 +210,6 @@ const named = (thrown: unknown): DrydockError =>
         : asDrydockError(
               thrown,
               "offline.failed",
-              "The browser could not store the download.",
-              "Leave private browsing, or allow this site to store data; then try again.",
+              msg("The browser could not store the download."),
+              msg("Leave private browsing, or allow this site to store data; then try again."),
           );

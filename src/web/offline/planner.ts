@@ -1,7 +1,10 @@
 /** Works out which of the files in site.json each lesson needs. */
+import { bestLanguage } from "../../shared/i18n/best-language";
+import { languageOfPath } from "../../course/format/translation/paths";
 import { decodeText, type Bytes } from "../../shared/bytes/bytes";
 import { CLUSTER_KINDS } from "../../shared/domain/cluster-kinds";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { FROZEN_LOCK, frozenPartPath } from "../../shared/domain/frozen-paths";
 import { parseImage } from "../../shared/domain/image-reference";
 import { inParallel } from "../../shared/async/parallel";
@@ -19,7 +22,7 @@ import { clusterBase, DISK_INDEX } from "../../machine/image/cluster-base";
 import type { ImageManifest } from "../../machine/image/image";
 import { parseManifest } from "../../machine/image/manifest";
 import { badFile } from "./errors";
-import { CONFIG_FILE, isAsset, isPageFile, isStudioAsset, NOTICES_FILE, PAGE_FILE } from "./paths";
+import { CONFIG_FILE, isAsset, isPageFile, isStudioAsset, languageOfAsset, NOTICES_FILE, PAGE_FILE } from "./paths";
 import { baseGroup, PAGE_GROUP, type Plan, type PlannedFile } from "./plan";
 import type { SiteFiles } from "./site-files";
 
@@ -54,14 +57,20 @@ export class Planner {
         private readonly files: SiteFiles,
         private readonly list: SiteFile,
         private readonly config: PlannedFile,
+        private readonly languages: readonly string[],
         private readonly signal: AbortSignal,
     ) {}
 
     /** `bases`: those of all lessons that will be planned. Rejects as `SiteFiles.list` does. */
-    static async open(files: SiteFiles, bases: readonly string[], signal: AbortSignal): Promise<Planner> {
+    static async open(
+        files: SiteFiles,
+        bases: readonly string[],
+        languages: readonly string[],
+        signal: AbortSignal,
+    ): Promise<Planner> {
         const list = await files.list(bases, signal);
         // not from the list: a server writes it for each host name
-        return new Planner(files, list, await files.describe(CONFIG_FILE, signal), signal);
+        return new Planner(files, list, await files.describe(CONFIG_FILE, signal), languages, signal);
     }
 
     /** Of the site's version. */
@@ -73,7 +82,8 @@ export class Planner {
         const page = this.#matching(path => isPageFile(path) && path !== CONFIG_FILE && path !== NOTICES_FILE);
         this.#groups[PAGE_GROUP] = [...page, this.config, ...(await this.#notices())];
         const entry = /<script[^>]*\ssrc="[^"]*?(assets\/[^"]+)"/.exec(decodeText(await this.#read(PAGE_FILE)))?.[1];
-        if (entry === undefined) throw badFile(PAGE_FILE, "is not Drydock's page");
+        if (entry === undefined)
+            throw badFile(msg("The download stopped, because {path} is not Drydock's page.", { path: PAGE_FILE }));
         const shellBytes = this.#matching(path => isAsset(path) && !isStudioAsset(path)).reduce(
             (sum, { bytes }) => sum + bytes,
             0,
@@ -226,13 +236,19 @@ export class Planner {
 
     #matching(test: (path: string) => boolean): PlannedFile[] {
         return Object.keys(this.list.files)
-            .filter(test)
+            .filter(path => test(path) && this.#isRead(languageOfPath(path) ?? languageOfAsset(path)))
             .flatMap(path => this.#file(path));
+    }
+
+    /** A course in another language may have an English translation, which needs no choice. */
+    #isRead(language: string | undefined): boolean {
+        return language === undefined || bestLanguage(["en", ...this.languages], [language]) !== undefined;
     }
 
     async #read(path: string): Promise<Bytes> {
         const [file] = this.#file(path);
-        if (!file) throw badFile(path, "is not in the site's list of files");
+        if (!file)
+            throw badFile(msg("The download stopped, because {path} is not in the site's list of files.", { path }));
         return (await this.files.verified(file, this.signal)).content;
     }
 }

@@ -1,6 +1,7 @@
 /** What the student wants offline and what is there. The records lie beside the files, so the browser evicts both or neither. */
 import * as v from "valibot";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { recordsCache } from "./cache-names";
 import { urlOf } from "./paths";
 import { planSchema } from "./plan";
@@ -40,8 +41,8 @@ export class Records {
         if (stored.success && stored.output.format > FORMAT)
             throw new DrydockError(
                 "offline.newer",
-                "A newer version of Drydock saved your downloads.",
-                "Reload the page to get the newer version. The downloads stay as they are.",
+                msg("A newer version of Drydock saved your downloads."),
+                msg("Reload the page to get the newer version. The downloads stay as they are."),
             );
         const value = stored.success ? v.safeParse(schemas[name], stored.output.value) : undefined;
         if (value?.success) return value.output as Value<N>;

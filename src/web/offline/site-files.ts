@@ -2,6 +2,7 @@
 import { abortable, within } from "../../shared/async/abort";
 import { concatBytes, decodeText, toHex, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { parseSiteFile, SITE_FILE, type SiteFile } from "../../hosting/site/site-file";
 import { sha256 } from "../../machine/image/digest";
 import { badFile, notOffered, unreachable } from "./errors";
@@ -52,7 +53,7 @@ export class SiteFiles {
     async verified(file: PlannedFile, signal: AbortSignal): Promise<Fetched> {
         const attempt = async (cache: RequestCache): Promise<Fetched> => {
             const fetched = await this.#get(file.path, cache, file.bytes, signal);
-            if (toHex(await sha256(fetched.content)) !== file.sha256) throw badFile(file.path, MISMATCH);
+            if (toHex(await sha256(fetched.content)) !== file.sha256) throw mismatch(file.path);
             return fetched;
         };
         try {
@@ -76,13 +77,16 @@ export class SiteFiles {
             const init = { cache, signal, priority: "low", headers: { [DOWNLOAD_HEADER]: "1" } } as const;
             const { ok, status, headers, body } = await soon(this.fetch(urlOf(this.site, path) + query, init));
             if (status >= 500 || status === 429) throw unreachable(new Error(`status ${status} for ${path}`));
-            if (!ok) throw badFile(path, `is not available (status ${status})`);
+            if (!ok)
+                throw badFile(
+                    msg("The download stopped, because {path} is not available (status {status}).", { path, status }),
+                );
             const parts: Uint8Array[] = [];
             const reader = body?.getReader();
             for (let size = 0; reader;) {
                 const { done, value } = await soon(reader.read());
                 if (done) break;
-                if ((size += value.byteLength) > limit) throw badFile(path, MISMATCH);
+                if ((size += value.byteLength) > limit) throw mismatch(path);
                 parts.push(value);
             }
             return { content: concatBytes(parts), headers };
@@ -93,4 +97,5 @@ export class SiteFiles {
     }
 }
 
-const MISMATCH = "differs from what the site lists";
+const mismatch = (path: string): DrydockError =>
+    badFile(msg("The download stopped, because {path} differs from what the site lists.", { path }));

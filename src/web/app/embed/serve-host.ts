@@ -3,8 +3,8 @@ import "../buffer";
 import "../../ui/theme.css";
 import { mount } from "svelte";
 import * as v from "valibot";
-import { t } from "../../../shared/i18n/translate";
-import { list, msg } from "../../../shared/i18n/message";
+import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";
+import { list, msg, type Translatable } from "../../../shared/i18n/message";
 import { deferred } from "../../../shared/async/deferred";
 import { siteUrl } from "../../../shared/browser/site";
 import { asDrydockError, DrydockError, messageOf, translateError } from "../../../shared/errors";
@@ -17,7 +17,7 @@ import { Settings } from "../../ui/common/settings.svelte";
 import EmbeddedSandbox from "../../ui/embed/EmbeddedSandbox.svelte";
 import { language } from "../../ui/translation/language.svelte";
 import { allowTranslation } from "../../ui/translation/page-translation";
-import { Lessons } from "../courses/lessons";
+import { Lessons, type FetchFile } from "../courses/lessons";
 import { missingFeatures } from "../startup/browser-features";
 import { readConfig } from "../startup/config";
 import { startMachine } from "../startup/starting";
@@ -65,7 +65,9 @@ export async function serveHost(port: MessagePort, origin: string, connect: unkn
         const settings = new Settings(new KeptValues(() => undefined));
         settings.chooseTheme(setup.theme);
         followTheme(settings);
-        const lessons = new Lessons(SEED, path => fetch(siteUrl(path), { cache: "no-cache" }), config.playgrounds);
+        const fetchFile: FetchFile = path => fetch(siteUrl(path), { cache: "no-cache" });
+        lessonTranslations.loadFrom(fetchFile);
+        const lessons = new Lessons(SEED, fetchFile, config.playgrounds);
         const parts = await compose(await embeddedLesson(lessons, config, setup), config, settings);
         const ready = deferred<void>();
         answerRequests(port, parts, ready.promise);
@@ -106,7 +108,9 @@ async function start(parts: Parts, setup: Setup, post: Post, signal: AbortSignal
     void session.start(startMachine(parts.createMachine()));
 
     const step = lesson.steps.at(-1);
-    const preparing = new Store(lesson.steps.length > 1 ? t("Preparing this step …") : undefined);
+    const preparing = new Store<Translatable | undefined>(
+        lesson.steps.length > 1 ? msg("Preparing this step …") : undefined,
+    );
     const editor = setup.editor || (step !== undefined && workbench.panes.isOpen("editor"));
     allowTranslation();
     mount(EmbeddedSandbox, {
@@ -126,7 +130,7 @@ async function start(parts: Parts, setup: Setup, post: Post, signal: AbortSignal
 
     await reached(session, state => state.kind === "ready" && state.docker, signal);
     const onStep = (number: number, count: number): void =>
-        preparing.set(t("Preparing this step: solving the earlier step {number} of {count} …", { number, count }));
+        preparing.set(msg("Preparing this step: solving the earlier step {number} of {count} …", { number, count }));
     await reachLastStep(workbench, opened, onStep, signal);
     preparing.set(undefined);
     if (step) workbench.panes.showFirst();

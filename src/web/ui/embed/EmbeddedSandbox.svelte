@@ -1,6 +1,8 @@
 <!-- The whole interface of the embedded page: a terminal, and only the panes that the host page or the reader asks for. -->
 <script lang="ts">
     import { untrack } from "svelte";
+    import { msg, type Message, type Translatable } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import type { Readable } from "../../../shared/state/store";
     import Announcements from "../accessibility/Announcements.svelte";
     import Later from "../common/Later.svelte";
@@ -24,7 +26,7 @@
         /** As the element's attribute. */
         preview: string | undefined;
         /** What the reader waits for before the step can begin. */
-        preparing: Readable<string | undefined>;
+        preparing: Readable<Translatable | undefined>;
         lessonUrl: string;
         /** Gives the focus back to the host page. */
         onleave(): void;
@@ -36,13 +38,13 @@
     const { panes, settings, preview } = workbench;
     const preparing = new Watched(untrack(() => props.preparing));
 
-    const titles: Partial<Record<PaneName, string>> = {
-        lesson: "Lesson",
-        editor: "Editor",
-        terminal: "Terminal",
-        preview: "Preview",
-        cluster: "Cluster",
-        lab: "Inspector",
+    const titles: Partial<Record<PaneName, Message>> = {
+        lesson: msg("Lesson"),
+        editor: msg("Editor"),
+        terminal: msg("Terminal"),
+        preview: msg("Preview"),
+        cluster: msg("Cluster"),
+        lab: msg("Inspector"),
     };
     const hasEditor = $derived(props.editor || (!workbench.playground && workbench.editor.open.length > 0));
     const hasPreview = $derived((props.preview ?? "auto") !== "auto" || preview.place !== undefined);
@@ -91,16 +93,16 @@
 <svelte:window onkeydowncapture={onKey} />
 
 <div class="embedded">
-    {#if preparing.state}<p class="preparing" role="status">{preparing.state}</p>{/if}
+    {#if preparing.state}<p class="preparing" role="status">{translate(preparing.state)}</p>{/if}
     {#if panes.narrow && names.length > 1}
-        <div class="tabs" role="tablist" aria-label="Panes" {@attach tabKeys}>
+        <div class="tabs" role="tablist" aria-label={t("Panes")} {@attach tabKeys}>
             {#each names as pane (pane)}
                 <button
                     role="tab"
                     aria-selected={pane === shown}
                     aria-controls="pane-{pane}"
                     tabindex={pane === shown ? 0 : -1}
-                    onclick={() => panes.show(pane)}>{titles[pane]}</button
+                    onclick={() => panes.show(pane)}>{translate(titles[pane] ?? "")}</button
                 >
             {/each}
         </div>

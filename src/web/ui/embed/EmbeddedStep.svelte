@@ -1,15 +1,17 @@
 <!-- The lesson's last step, without the earlier ones that were solved to reach it. -->
 <script lang="ts">
     import { onMount } from "svelte";
+    import { msg } from "../../../shared/i18n/message";
     import { getWorkbench } from "../context";
     import Prose from "../lesson/Prose.svelte";
     import StepSection from "../lesson/StepSection.svelte";
     import { addressOf } from "../routes/address";
+    import Rich from "../translation/Rich.svelte";
 
     let { lessonUrl }: { lessonUrl: string } = $props();
     const workbench = getWorkbench();
-    const { lesson } = workbench.lesson;
-    const step = lesson.steps.at(-1)!;
+    const lesson = $derived(workbench.lesson.lesson);
+    const step = $derived(lesson.steps.at(-1)!);
     onMount(() => workbench.reachStep(step));
 
     /** Other steps and the glossary exist only in the main page. In the capture phase, before the prose's own handler. */
@@ -27,8 +29,19 @@
     {#if lesson.drill}<div class="symptom"><Prose markdown={lesson.introduction} /></div>{/if}
     <StepSection {step} number={lesson.steps.length} />
     <p>
-        From the {lesson.drill ? "drill" : "lesson"}
-        <a id="lesson-end" href={lessonUrl} target="_blank" rel="noopener" lang={lesson.language}>{lesson.title}</a>
+        <Rich
+            text={lesson.drill
+                ? msg("From the drill <link>{title}</link>", { title: lesson.title })
+                : msg("From the lesson <link>{title}</link>", { title: lesson.title })}
+        >
+            {#snippet link(title: string)}<a
+                    id="lesson-end"
+                    href={lessonUrl}
+                    target="_blank"
+                    rel="noopener"
+                    lang={lesson.language}>{title}</a
+                >{/snippet}
+        </Rich>
     </p>
 </article>
 
