@@ -1,4 +1,6 @@
 /** A lesson's questions as the review asks them: only those that stand alone, judged by the lesson's own checks. */
+import { textsOf } from "../checks/outcome";
+import { msg, type Translatable } from "../../shared/i18n/message";
 import { joinChoices } from "../../shared/domain/several-choices";
 import type { VersionProgress } from "../../shared/storage/stores";
 import type { AnswerSpec } from "../checks/kinds/answer/answer";
@@ -8,7 +10,7 @@ import { refusalOf } from "../runner/answers/guesses";
 import { isSelfContained, standsAlone } from "./stands-alone";
 
 export interface ReviewQuestion {
-    lesson: Pick<Lesson, "id" | "title" | "language">;
+    lesson: Pick<Lesson, "id" | "title" | "language" | "translations">;
     step: Step;
     /** In its wording for the review. */
     question: Question;
@@ -23,11 +25,11 @@ export interface ReviewQuestion {
 export type FirstAnswers = Pick<VersionProgress, "help" | "predictions">;
 
 /** `retry`: the text is not an answer yet, such as a number in the wrong unit. */
-export type Verdict = { outcome: "passed" | "failed" } | { retry: string };
+export type Verdict = { outcome: "passed" | "failed" } | { retry: Translatable };
 
 /** In the lesson's order. None for graded work, whose answers must not be shown. */
 export async function reviewQuestions(lesson: Lesson, first: FirstAnswers = {}): Promise<ReviewQuestion[]> {
-    const { id, title, language } = lesson;
+    const { id, title, language, translations } = lesson;
     if (lesson.challenge || lesson.timed || lesson.drill || isExamLesson(id)) return [];
     const found: ReviewQuestion[] = [];
     for (const step of lesson.steps)
@@ -37,7 +39,7 @@ export async function reviewQuestions(lesson: Lesson, first: FirstAnswers = {}):
             if (!answer) continue;
             const wording = typeof question.review === "object" ? question.review : {};
             found.push({
-                lesson: { id, title, language },
+                lesson: { id, title, language, ...(translations && { translations }) },
                 step,
                 question: { ...question, ask: wording.ask ?? question.ask },
                 answer,
@@ -52,10 +54,10 @@ export async function judge({ step, question }: ReviewQuestion, text: string): P
     const refusal = await refusalOf(step, question.id, text);
     if (!refusal) return { outcome: "passed" };
     if (refusal.code === "answer.none")
-        return { retry: question.choices.length > 0 ? "Select an answer first." : "Type an answer first." };
+        return { retry: question.choices.length > 0 ? msg("Select an answer first.") : msg("Type an answer first.") };
     return ["answer.wrong", "answer.incomplete"].includes(refusal.code)
         ? { outcome: "failed" }
-        : { retry: refusal.message };
+        : { retry: textsOf(refusal).message };
 }
 
 const specsOf = (step: Step, { id }: Question): AnswerSpec[] =>

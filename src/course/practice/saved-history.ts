@@ -1,6 +1,7 @@
 /** The practice history in the browser. It has a database of its own, so releases without practice can still open theirs. */
 import type { DBSchema, IDBPDatabase } from "idb";
 import * as v from "valibot";
+import { msg } from "../../shared/i18n/message";
 import { briefDatabase, isNewerDatabase } from "../../shared/browser/brief-database";
 import { profileName } from "../../shared/browser/profile";
 import { asDrydockError, DrydockError } from "../../shared/errors";
@@ -79,21 +80,21 @@ async function mergeInto(database: IDBPDatabase<Schema>, entries: readonly Pract
 const full = (): DrydockError =>
     new DrydockError(
         "practice.full",
-        `Your practice history has reached its limit of ${HISTORY_LIMIT.toLocaleString("en")} attempts.`,
-        "You can still practise, and the history stays as it is.",
+        msg("Your practice history has reached its limit of {limit, number} attempts.", { limit: HISTORY_LIMIT }),
+        msg("You can still practise, and the history stays as it is."),
     );
 
 const named = (thrown: unknown): DrydockError =>
     isNewerDatabase(thrown)
         ? new DrydockError(
               "storage.newer",
-              "A newer version of Drydock saved your practice history, and this version cannot read it.",
-              "Reload the page to get the newer version. The history stays as it is.",
+              msg("A newer version of Drydock saved your practice history, and this version cannot read it."),
+              msg("Reload the page to get the newer version. The history stays as it is."),
               { cause: thrown },
           )
         : asDrydockError(
               thrown,
               "practice.no-storage",
-              "The browser could not read or save your practice history.",
-              "Allow this site to store data, and check that the disk has free space.",
+              msg("The browser could not read or save your practice history."),
+              msg("Allow this site to store data, and check that the disk has free space."),
           );

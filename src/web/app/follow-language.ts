@@ -6,7 +6,7 @@ const KEY = "drydock.language";
 
 /** Resolves when the page can be shown: in the stored or the browser's language, or in English if that cannot be loaded. */
 export async function followLanguage(kept: KeptValues): Promise<void> {
-    const store = (): void => void storeLanguage(language.catalog.language).catch(console.warn);
+    const store = (): void => void storeLanguage().catch(console.warn);
     language.switched.listen(tag => {
         kept.write(KEY, tag);
         store();

@@ -32,7 +32,9 @@ const isInManual = (path: string): boolean => /^manual\/[\w/-]+\.(md|png|js|css)
 
 /** What the start page needs besides the scripts: the fixed files, the manual, and each course's index, search texts and glossary. */
 export const isPageFile = (path: string): boolean =>
-    FIXED.has(path) || isInManual(path) || /^(lessons|courses\/[a-z0-9-]+)\/(index|search|glossary)\.json$/.test(path);
+    FIXED.has(path) ||
+    isInManual(path) ||
+    /^(lessons|courses\/[a-z0-9-]+)\/(index|search|glossary)(\.[\w-]+)?\.json$/.test(path);
 
 /** Scripts, styles and fonts, named by their content. Workbox stores them. */
 export const isAsset = (path: string): boolean => /^assets\/[^/]+$/.test(path) && !path.endsWith(".map");

@@ -31,6 +31,8 @@ export interface SyncParts {
     records: Records;
     shell: Shell;
     lessons: Lessons;
+    /** The languages whose translations of lessons are stored too. */
+    languages(): Promise<string[]>;
     /** Bytes that the browser still allows; undefined if it does not tell. */
     freeBytes(): Promise<number | undefined>;
 }
@@ -49,12 +51,12 @@ const RESERVE = 100_000_000;
 
 /** A plan for these lessons, without those that are gone. */
 export async function survey(
-    { files, lessons }: SyncParts,
+    { files, lessons, languages }: SyncParts,
     ids: readonly string[],
     signal: AbortSignal,
 ): Promise<plans.Plan> {
     const checkpoints = await checkpointsOf(lessons, ids);
-    const planner = await Planner.open(files, basesOf(checkpoints), signal);
+    const planner = await Planner.open(files, basesOf(checkpoints), await languages(), signal);
     return planner.plan(await needsOf(lessons, ids, checkpoints, { build: false }));
 }
 
@@ -114,15 +116,16 @@ export async function download(
     const before = await records.read("ready");
     const checkpoints = await checkpointsOf(lessons, wanted);
     const bases = basesOf(checkpoints);
-    const asked = [...wanted, ...bases];
-    let planner = await Planner.open(files, bases, signal);
+    const languages = await parts.languages();
+    const asked = [...wanted, ...bases, ...languages.map(tag => `language ${tag}`)];
+    let planner = await Planner.open(files, bases, languages, signal);
     if (before?.id === planner.id && asked.every(one => before.asked.includes(one))) {
         await records.write("next", undefined);
         // another program on this port may have replaced the worker
         return installShell(parts, before.entry, signal);
     }
     const needs = await abortable(needsOf(lessons, wanted, checkpoints, { build: true }), signal);
-    planner = await Planner.open(files, bases, signal); // the server may have built packs meanwhile
+    planner = await Planner.open(files, bases, languages, signal); // the server may have built packs meanwhile
     const plan = await planner.plan(needs);
     try {
         await records.write("next", plan);

@@ -1,4 +1,5 @@
 import { tick } from "svelte";
+import { language } from "./translation/language.svelte";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { msg, sentences } from "../../shared/i18n/message";
 import { t, translate } from "../../shared/i18n/translate";
@@ -192,7 +193,7 @@ export class Workbench {
 
     /** The part of the course that the lesson is in. */
     get part(): LessonName | undefined {
-        return this.#desk.opened.part;
+        return this.#named(this.#desk.opened.part);
     }
 
     /** undefined until it has been loaded. */
@@ -224,16 +225,21 @@ export class Workbench {
     }
 
     get previousLesson(): LessonName | undefined {
-        return this.#desk.opened.previous;
+        return this.#named(this.#desk.opened.previous);
     }
 
     get nextLesson(): LessonName | undefined {
-        return this.#desk.opened.next;
+        return this.#named(this.#desk.opened.next);
+    }
+
+    #named(name: LessonName | undefined): LessonName | undefined {
+        return name && { ...name, title: this.lesson.translate(name.title) };
     }
 
     /** Opens the first terminal and the first file. Then, after the first paint, loads the editor's code. `step`: the step to begin with; `focus`: the student has just chosen the lesson. */
     start(step?: string, focus = false): Stop {
         this.#arrive(step, focus);
+        language.authored = text => this.lesson.translate(text);
         this.#lifetime.add(tellFallback(this.#sandbox, this.notices, () => this.#offerPassedSteps()));
         this.#lifetime.add(tellEngineEnd(this.#sandbox, this.notices));
         this.#lifetime.add(reportUnknownInstructions(this.#sandbox, this.notices));

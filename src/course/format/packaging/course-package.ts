@@ -3,6 +3,7 @@
  * lesson, so a packed course is trusted no more than a folder.
  */
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { DrydockError } from "../../../shared/errors";
 import { COURSE_FILE, readCourseFile } from "../parse/course-file";
 import type { CourseAbout } from "../schema/course-schema";
@@ -172,14 +173,17 @@ const tooLarge = (what: string, limit: number) =>
 export const newerCourse = (): DrydockError =>
     new DrydockError(
         "course.newer",
-        "This course needs a newer version of Drydock.",
-        "Ask whoever runs this site to update Drydock, then open the file again.",
+        msg("This course needs a newer version of Drydock."),
+        msg("Ask whoever runs this site to update Drydock, then open the file again."),
     );
 
 const damaged = (cause: unknown) =>
     new DrydockError(
         "course.damaged",
-        "This is not a packed course, or the file is damaged.",
-        `Get it again from where you had it. A packed course ends in ${PACKAGE_ENDING} and is made by \`npm run drydock -- course pack\`.`,
+        msg("This is not a packed course, or the file is damaged."),
+        msg(
+            "Get it again from where you had it. A packed course ends in {ending} and is made by `npm run drydock -- course pack`.",
+            { ending: PACKAGE_ENDING },
+        ),
         { cause },
     );

@@ -1,5 +1,5 @@
 /** A question and its `answer` check must agree: otherwise no student can pass the step. */
-import { answerText, normalised, spellingsOf, type NamedChoice } from "../../../shared/domain/choice-ids";
+import { answerText, folded, normalised, spellingsOf, type NamedChoice } from "../../../shared/domain/choice-ids";
 import { suggestion } from "../../../shared/text/closest";
 import type { Expectation, Question } from "../lesson";
 import type { StepFields } from "../schema/schema";
@@ -48,10 +48,11 @@ export const withChoiceIds = (expectations: readonly Expectation[], questions: r
     expectations.map(one => {
         if (one.kind !== "answer") return one;
         const spec = one.spec as { question: string; accept?: string[]; all?: string[] };
-        const { named, several } = questions.find(({ id }) => id === spec.question) ?? {};
-        if (!named) return one;
+        const { named, several, choices = [] } = questions.find(({ id }) => id === spec.question) ?? {};
+        const exact = new Set(choices.map(folded)).size < new Set(choices.map(normalised)).size && { exact: true };
+        if (!named) return exact ? { ...one, spec: { ...spec, ...exact } } : one;
         const [accept, all] = [spec.accept, spec.all].map(right => right?.map(text => answerText({ named }, text)));
-        return { ...one, spec: { ...spec, accept, all, named, several } };
+        return { ...one, spec: { ...spec, accept, all, named, several, ...exact } };
     });
 
 /** `spec`: the fields of the `answer` check at `path`, as its schema returned them. */

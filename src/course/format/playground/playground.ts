@@ -1,3 +1,5 @@
+import { translate } from "../../../shared/i18n/translate";
+import { msg } from "../../../shared/i18n/message";
 import { CLUSTER_KINDS } from "../../../shared/domain/cluster-kinds";
 import { onCluster } from "../cluster-setup/on-cluster";
 import { CLUSTERS } from "../cluster-setup/registry";
@@ -8,8 +10,8 @@ import { USUAL_MEMORY } from "../schema/schema";
 /** A lesson without text, steps and files. */
 export const playground: Lesson = {
     id: PLAYGROUND,
-    title: "Playground",
-    summary: "A machine with Docker for your own experiments.",
+    title: msg("Playground").id,
+    summary: msg("A machine with Docker for your own experiments.").id,
     version: 1,
     difficulty: "beginner",
     minutes: 0,
@@ -31,6 +33,13 @@ export const playgrounds: readonly Lesson[] = [playground, ...clusterPlaygrounds
 
 export const playgroundOf = (id: string): Lesson | undefined => playgrounds.find(one => one.id === id);
 
-/** `ids`: of those with a cluster that the site has; all if undefined. */
+/** In the reader's language. A playground's title and summary are ids of the page's messages. */
+export const shownPlayground = (one: Lesson): Lesson => ({
+    ...one,
+    title: translate({ id: one.title }),
+    summary: translate({ id: one.summary }),
+});
+
+/** In the reader's language. `ids`: of those with a cluster that the site has; all if undefined. */
 export const publishedPlaygrounds = (ids: readonly string[] | undefined): Lesson[] =>
-    clusterPlaygrounds.filter(({ id }) => ids?.includes(id) ?? true);
+    clusterPlaygrounds.filter(({ id }) => ids?.includes(id) ?? true).map(shownPlayground);

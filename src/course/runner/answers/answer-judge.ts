@@ -1,4 +1,5 @@
 /** Follows a student's answers: reports wrong guesses, and holds the explanations of wrong predictions. */
+import { type Translatable } from "../../../shared/i18n/message";
 import type { CommandRecord } from "../../checks/check";
 import type { Question, Step } from "../../format/lesson";
 import type { VersionProgress } from "../../../shared/storage/stores";
@@ -12,7 +13,7 @@ export interface JudgeListener {
 
 export class AnswerJudge {
     /** By question id, with the answer that each is about. */
-    readonly #explanations = new Map<string, { text: string; message: string }>();
+    readonly #explanations = new Map<string, { text: string; message: Translatable }>();
     /** Ids of the predictions whose outcome the student has seen. */
     readonly #settled = new Set<string>();
     #pending: Promise<void> = Promise.resolve();
@@ -58,7 +59,7 @@ export class AnswerJudge {
     }
 
     /** The explanations that are due for these answers, by question id. */
-    explanations(answers: Readonly<Record<string, string>>): Record<string, string> {
+    explanations(answers: Readonly<Record<string, string>>): Record<string, Translatable> {
         const due = [...this.#explanations].filter(([id, { text }]) => this.#settled.has(id) && answers[id] === text);
         return Object.fromEntries(due.map(([id, { message }]) => [id, message]));
     }

@@ -1,6 +1,8 @@
 /** A wrong prediction is no mistake: it is explained once the student has seen what happens, and then they correct it. */
+import { authored, msg, sentences, type Translatable } from "../../../shared/i18n/message";
 import type { CheckResult, CommandRecord, ExpectationResult } from "../../checks/check";
 import type { AnswerSpec } from "../../checks/kinds/answer/answer";
+import { reworded, textsOf } from "../../checks/outcome";
 import { parseFence } from "../../format/markdown/fences";
 import type { Step } from "../../format/lesson";
 import { markdownParser } from "../../format/markdown/markdown";
@@ -13,13 +15,19 @@ export const isMisprediction = (result: CheckResult): boolean =>
     result.status === "fail" && result.code === MISPREDICTED;
 
 /** undefined: `result` is not about a wrong prediction. */
-function explanation(step: Step, question: string, result: CheckResult | undefined): string | undefined {
+function explanation(step: Step, question: string, result: CheckResult | undefined): Translatable | undefined {
     if (result?.status !== "fail" || !["answer.wrong", "answer.incomplete"].includes(result.code)) return undefined;
     if (!step.questions.some(({ id, prediction }) => id === question && prediction)) return undefined;
     const specs = step.expect.flatMap(({ kind, spec }) => (kind === "answer" ? [spec as AnswerSpec] : []));
+    const { message, found } = textsOf(result);
+    const isWrong = result.code === "answer.wrong";
     const own =
-        result.code === "answer.wrong" ? specs.find(spec => spec.question === question)?.explain : result.message;
-    return `You predicted "${result.found}". ${step.why[result.code] ?? own ?? "Compare that with the command's output."}`;
+        step.why[result.code] ?? (isWrong ? specs.find(spec => spec.question === question)?.explain : undefined);
+    const otherwise = isWrong ? msg("Compare that with the command's output.") : message;
+    return sentences(
+        msg('You predicted "{answer}".', { answer: found }),
+        own === undefined ? otherwise : authored(own),
+    );
 }
 
 /** The results of `step.expect`, with wrong predictions told apart from wrong answers. */
@@ -28,12 +36,12 @@ export function withPredictions(step: Step, results: readonly ExpectationResult[
         const { result } = one;
         if (one.kind !== "answer" || result.status !== "fail") return one;
         const message = explanation(step, (step.expect[index]!.spec as AnswerSpec).question, result);
-        return message === undefined ? one : { ...one, result: { ...result, code: MISPREDICTED, message } };
+        return message === undefined ? one : { ...one, result: reworded({ ...result, code: MISPREDICTED }, message) };
     });
 }
 
 /** undefined: `text` is right, or no answer yet. */
-export async function explainPrediction(step: Step, question: string, text: string): Promise<string | undefined> {
+export async function explainPrediction(step: Step, question: string, text: string): Promise<Translatable | undefined> {
     return explanation(step, question, await refusalOf(step, question, text));
 }
 

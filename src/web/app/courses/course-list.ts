@@ -1,5 +1,6 @@
 /** The courses of the start page: the page's own, those that the server has beside it, and those opened from files. */
-import { asDrydockError } from "../../../shared/errors";
+import { t } from "../../../shared/i18n/translate";
+import { asDrydockError, translateError } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import { earlierResults } from "../../../course/runner/earlier-results";
 import { scoreOf } from "../../../course/runner/scoring/score";
@@ -9,6 +10,7 @@ import type { SearchText } from "../../../course/format/search-texts";
 import type { ProgressStore, StoredProgress } from "../../../shared/storage/stores";
 import type { HandIns } from "../../ui/hand-in/hand-ins";
 import type { CourseList, CourseListState, CourseOnShow, Trouble } from "../../ui/course-pages/course-list";
+import { language } from "../../ui/translation/language.svelte";
 import { progressIn } from "./finished";
 import { lastLesson } from "../startup/last-lesson";
 import type { Lessons } from "./lessons";
@@ -16,7 +18,7 @@ import type { OpenedCourses } from "./opened-courses";
 import { chooseId, type EarlierWork } from "./same-id";
 
 export interface CourseListOptions extends EarlierWork {
-    lessons: Pick<Lessons, "loadIndex" | "loadTexts" | "forget">;
+    lessons: Pick<Lessons, "loadShownIndex" | "loadTexts" | "forget">;
     opened: Pick<OpenedCourses, "ids" | "copiesOf" | "add" | "remove">;
     progress: ProgressStore;
     /** Ids of the courses that the server has beside the page's own. */
@@ -33,6 +35,7 @@ export class Courses extends Store<CourseListState> implements CourseList {
 
     constructor(private readonly options: CourseListOptions) {
         super({ loading: true, courses: [], last: undefined, troubles: [], told: "" });
+        language.switched.listen(() => void this.load());
     }
 
     get handIns(): HandIns | undefined {
@@ -66,9 +69,12 @@ export class Courses extends Store<CourseListState> implements CourseList {
             );
             if (id === undefined) return await this.load();
             lessons.forget(id);
-            await this.#load([], "The course has been added.");
+            await this.#load([], t("The course has been added."));
         } catch (thrown) {
-            await this.#load([troubleOf(thrown, "This file could not be opened.", "Choose a packed course.")], "");
+            await this.#load(
+                [troubleOf(thrown, t("This file could not be opened."), t("Choose a packed course."))],
+                "",
+            );
         }
     }
 
@@ -77,9 +83,9 @@ export class Courses extends Store<CourseListState> implements CourseList {
         try {
             await opened.remove(id);
             lessons.forget(id);
-            await this.#load([], "The course has been removed. Your progress in it is still saved.");
+            await this.#load([], t("The course has been removed. Your progress in it is still saved."));
         } catch (thrown) {
-            await this.#load([troubleOf(thrown, "The course could not be removed.", "Reload the page.")], "");
+            await this.#load([troubleOf(thrown, t("The course could not be removed."), t("Reload the page."))], "");
         }
     }
 
@@ -96,7 +102,7 @@ export class Courses extends Store<CourseListState> implements CourseList {
 
     async #load(before: readonly Trouble[], told: string): Promise<void> {
         const troubles = [...before];
-        const ofClass = this.#ofClass;
+        const [ofClass, chosen] = [this.#ofClass, language.chosen];
         const ids = await this.#ids();
         const kept = await this.options.opened.ids();
         const found = await Promise.all(
@@ -104,32 +110,34 @@ export class Courses extends Store<CourseListState> implements CourseList {
                 try {
                     return { ...(await this.#read(id)), kept: id !== undefined && kept.includes(id) };
                 } catch (thrown) {
-                    const what = id === undefined ? "The course of this page" : `The course "${id}"`;
-                    troubles.push(troubleOf(thrown, `${what} could not be read.`, "Reload the page."));
+                    const message =
+                        id === undefined
+                            ? t("The course of this page could not be read.")
+                            : t('The course "{id}" could not be read.', { id });
+                    troubles.push(troubleOf(thrown, message, t("Reload the page.")));
                     return undefined;
                 }
             }),
         );
-        if (ofClass !== this.#ofClass) return this.#load(before, told);
+        if (ofClass !== this.#ofClass || chosen !== language.chosen) return this.#load(before, told);
         const courses = found.filter(course => course !== undefined);
         for (const { id, title, kept } of courses)
             if (kept && [...this.options.served, ...ofClass].includes(id!))
                 troubles.push({
-                    message: `Your imported course “${title}” hides this site's course with the same id.`,
-                    advice: "Remove yours to use the site's, which then gets your progress and files.",
+                    message: t("Your imported course “{title}” hides this site's course with the same id.", { title }),
+                    advice: t("Remove yours to use the site's, which then gets your progress and files."),
                 });
         this.set({ loading: false, courses, last: lastLesson(), troubles, told });
     }
 
     async #read(id: string | undefined): Promise<CourseOnShow> {
-        const index = await this.options.lessons.loadIndex(id);
+        const index = await this.options.lessons.loadShownIndex(id);
         return onShow(id, index, await progressIn(index, this.options.progress));
     }
 }
 
 function troubleOf(thrown: unknown, otherwise: string, advice: string): Trouble {
-    const error = asDrydockError(thrown, "course.failed", otherwise, advice);
-    return { message: error.message, advice: error.advice };
+    return translateError(asDrydockError(thrown, "course.failed", otherwise, advice));
 }
 
 function onShow(
@@ -139,7 +147,7 @@ function onShow(
 ): CourseOnShow {
     return {
         id,
-        title: withCopyNumber(index.course?.title ?? id ?? "Lessons", id ?? ""),
+        title: withCopyNumber(index.course?.title ?? id ?? t("Lessons"), id ?? ""),
         summary: index.course?.summary ?? "",
         language: index.course?.language ?? "en",
         practice: index.course?.practice ?? false,

@@ -9,7 +9,7 @@ import type { Lessons } from "./lessons";
 
 /** Loaded on request: fifty lessons must not slow down the start. `present`: the id of the lesson that is open. */
 export function createCourseMenu(
-    lessons: Pick<Lessons, "loadIndex">,
+    lessons: Pick<Lessons, "loadShownIndex">,
     progress: ProgressStore,
     present: () => string,
 ): CourseMenu {
@@ -23,7 +23,7 @@ export function createCourseMenu(
             const course = courseOf(present());
             if (course !== shown) index.set(undefined); // it is of the course that the student has left
             shown = course;
-            const loaded = await lessons.loadIndex(course);
+            const loaded = await lessons.loadShownIndex(course);
             const done = await finishedLessons(loaded, progress);
             if (shown !== course) return;
             index.set(loaded);

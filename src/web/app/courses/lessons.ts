@@ -1,5 +1,6 @@
 /** Courses as this page loads them: a lesson when it is opened, the index of a course when somebody asks for it. */
-import { DrydockError, messageOf } from "../../../shared/errors";
+import { msg, type Translatable } from "../../../shared/i18n/message";
+import { DrydockError, textOf } from "../../../shared/errors";
 import { checkKinds } from "../../../course/checks/registry";
 import { readTerms, type Term } from "../../../course/format/glossary/terms";
 import type { Lesson } from "../../../course/format/lesson";
@@ -22,6 +23,10 @@ import {
     type LessonName,
 } from "../../../course/format/packaging/packed-course";
 import { readSearchTexts, type SearchText } from "../../../course/format/search-texts";
+import { inLanguage } from "../../../course/format/translation/paths";
+import { translateIndex } from "../../../course/format/translation/translate-lesson";
+import { readTranslation, translator } from "../../../course/format/translation/translation";
+import { lessonTranslations, offerLanguages, wantedLanguage } from "../../ui/translation/lesson-translations.svelte";
 
 export interface LoadedLesson {
     lesson: Lesson;
@@ -55,30 +60,45 @@ export class Lessons {
         // each exam shows another share of its course
         if (known && !isExamCourse(course)) return known;
         const path = indexPath(course);
-        const what = course === undefined ? "The list of lessons" : `The course "${course}"`;
+        const what = course === undefined ? msg("The list of lessons") : msg('The course "{course}"', { course });
         const loading = this.#read(path, this.fetchFile(path), what, value => withIds(course, readIndex(value)));
         this.#indexes.set(course, loading);
         loading.catch(() => this.#indexes.delete(course));
         return loading;
     }
 
-    /** What the search looks through. Rejects as `loadIndex` does. */
+    /** As `loadIndex`, in the reader's language if the course has it. */
+    async loadShownIndex(course: string | undefined): Promise<CourseIndex> {
+        const index = await this.loadIndex(course);
+        offerLanguages(index.course?.language, index.translations);
+        const language = wantedLanguage(index.course?.language, index.translations);
+        if (language === undefined) return index;
+        const path = inLanguage(indexPath(course), language);
+        return this.#read(path, this.fetchFile(path), path, readTranslation).then(
+            translation => translateIndex(index, language, translator(translation)),
+            (thrown: unknown) => {
+                console.warn(thrown);
+                return index;
+            },
+        );
+    }
+
+    /** What the search looks through, in the reader's language. Rejects as `loadIndex` does. */
     loadTexts(course: string | undefined): Promise<SearchText[]> {
-        const path = searchPath(course);
-        return this.#read(path, this.fetchFile(path), "The text of the lessons", value =>
+        return this.#readTranslated(course, searchPath(course), msg("The text of the lessons"), value =>
             readSearchTexts(value).map(one => ({ ...one, lesson: inCourse(course, one.lesson) })),
         );
     }
 
-    /** Rejects as `loadIndex` does. */
+    /** In the reader's language. Rejects as `loadIndex` does. */
     loadGlossary(course: string | undefined): Promise<Term[]> {
-        const path = glossaryPath(course);
-        return this.#read(path, this.fetchFile(path), "The glossary", readTerms);
+        return this.#readTranslated(course, glossaryPath(course), msg("The glossary"), readTerms);
     }
 
     /** The course has changed, or is gone. */
     forget(course: string): void {
         this.#indexes.delete(course);
+        lessonTranslations.forget(course);
     }
 
     /**
@@ -88,27 +108,54 @@ export class Lessons {
      */
     async load(id: string, response?: Promise<Response>, seed: string = this.seed): Promise<LoadedLesson> {
         const playground = playgroundOf(id);
-        if (playground?.cluster && this.playgrounds?.includes(id) === false) throw missing(`The playground "${id}"`);
+        if (playground?.cluster && this.playgrounds?.includes(id) === false)
+            throw missing(msg('The playground "{id}"', { id }));
         if (playground) return { lesson: playground, part: undefined, previous: undefined, next: undefined };
         const path = lessonPath(id);
-        return this.#read(path, response ?? this.fetchFile(path), `The lesson "${id}"`, value => {
-            const packed = readPacked(value);
-            const lesson = unpackLesson(packed, checkKinds, seed);
-            if (!lesson) throw new TypeError("its fields are not those that this page knows");
-            const course = courseOf(id);
-            const named = (name: string) => inCourse(course, name);
-            const neighbour = (found: LessonName | undefined) => found && { ...found, id: named(found.id) };
-            const requires = { ...lesson.requires, lessons: lesson.requires.lessons.map(named) };
-            return {
-                lesson: { ...lesson, id: named(lesson.id), requires },
-                part: packed.part,
-                previous: neighbour(packed.previous),
-                next: neighbour(packed.next),
-            };
-        });
+        const loaded = await this.#read(
+            path,
+            response ?? this.fetchFile(path),
+            msg('The lesson "{id}"', { id }),
+            value => {
+                const packed = readPacked(value);
+                const lesson = unpackLesson(packed, checkKinds, seed);
+                if (!lesson) throw new TypeError("its fields are not those that this page knows");
+                const course = courseOf(id);
+                const named = (name: string) => inCourse(course, name);
+                const neighbour = (found: LessonName | undefined) => found && { ...found, id: named(found.id) };
+                const requires = { ...lesson.requires, lessons: lesson.requires.lessons.map(named) };
+                return {
+                    lesson: { ...lesson, id: named(lesson.id), requires },
+                    part: packed.part,
+                    previous: neighbour(packed.previous),
+                    next: neighbour(packed.next),
+                };
+            },
+        );
+        offerLanguages(loaded.lesson.language, loaded.lesson.translations?.languages);
+        await lessonTranslations.load(loaded.lesson);
+        return loaded;
     }
 
-    async #read<T>(path: string, asked: Promise<Response>, what: string, parse: (value: unknown) => T): Promise<T> {
+    /** Reads the file in the source language if its translation cannot be loaded. */
+    async #readTranslated<T>(
+        course: string | undefined,
+        path: string,
+        what: Translatable,
+        parse: (value: unknown) => T,
+    ): Promise<T> {
+        const read = (from: string): Promise<T> => this.#read(from, this.fetchFile(from), what, parse);
+        const index = await this.loadIndex(course);
+        const language = wantedLanguage(index.course?.language, index.translations);
+        return language === undefined ? read(path) : read(inLanguage(path, language)).catch(() => read(path));
+    }
+
+    async #read<T>(
+        path: string,
+        asked: Promise<Response>,
+        what: Translatable,
+        parse: (value: unknown) => T,
+    ): Promise<T> {
         let text: string;
         try {
             const response = await asked;
@@ -119,8 +166,8 @@ export class Lessons {
             if (thrown instanceof DrydockError) throw thrown;
             throw new DrydockError(
                 "lesson.unreachable",
-                `${what} could not be loaded: ${messageOf(thrown)}`,
-                "Check the connection to the server, then try again.",
+                msg("{what} could not be loaded: {reason}", { what, reason: textOf(thrown) }),
+                msg("Check the connection to the server, then try again."),
                 { cause: thrown },
             );
         }
@@ -129,8 +176,8 @@ export class Lessons {
         } catch (thrown) {
             throw new DrydockError(
                 "lesson.outdated",
-                `${what} is not compatible with this version of the page.`,
-                "Drydock was probably updated. Reload the page; files and progress are kept.",
+                msg("{what} is not compatible with this version of the page.", { what }),
+                msg("Drydock was probably updated. Reload the page; files and progress are kept."),
                 { cause: thrown },
             );
         }
@@ -150,5 +197,9 @@ function withIds(course: string | undefined, index: CourseIndex): CourseIndex {
     };
 }
 
-const missing = (what: string) =>
-    new DrydockError("lesson.missing", `${what} does not exist here.`, "Choose one from the lessons menu.");
+const missing = (what: Translatable) =>
+    new DrydockError(
+        "lesson.missing",
+        msg("{what} does not exist here.", { what }),
+        msg("Choose one from the lessons menu."),
+    );

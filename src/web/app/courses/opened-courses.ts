@@ -1,4 +1,5 @@
 /** Courses from files that the student opened: kept by the browser, and served to the page as if from its server. */
+import { msg } from "../../../shared/i18n/message";
 import { toBase64, type Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { indexPath, isExamCourse, withoutCopyNumber } from "../../../course/format/lesson-address";
@@ -76,8 +77,8 @@ export class OpenedCourses {
         if ((await this.#options.served).includes(course.id))
             throw new DrydockError(
                 "course.id-taken",
-                `This page already has a course with the id "${course.id}".`,
-                "Use that one, or ask the file's author for another id.",
+                msg('This page already has a course with the id "{id}".', { id: course.id }),
+                msg("Use that one, or ask the file's author for another id."),
             );
         const id = await chooseId(course);
         if (id === undefined) return undefined;
@@ -189,14 +190,14 @@ const unreadable = (id: string, cause: unknown): DrydockError =>
     cause instanceof DrydockError && cause.code === "course.newer"
         ? new DrydockError(
               "course.newer",
-              `The course "${id}" that you opened needs a newer version of Drydock.`,
-              "It stays in this browser and comes back when this site is updated.",
+              msg('The course "{id}" that you opened needs a newer version of Drydock.', { id }),
+              msg("It stays in this browser and comes back when this site is updated."),
               { cause },
           )
         : new DrydockError(
               "course.damaged",
-              `The course "${id}" that you opened cannot be read.`,
-              "Open its file again. The damaged copy is then set aside in this browser, not deleted.",
+              msg('The course "{id}" that you opened cannot be read.', { id }),
+              msg("Open its file again. The damaged copy is then set aside in this browser, not deleted."),
               { cause },
           );
 

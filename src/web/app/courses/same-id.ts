@@ -1,4 +1,5 @@
 /** Work is stored under a course's id, so the student decides before another course takes an id that is in use. */
+import { t } from "../../../shared/i18n/translate";
 import { copyId, courseOf, inCourse, withCopyNumber } from "../../../course/format/lesson-address";
 import type { KeptValues } from "../../../shared/storage/saved-values";
 import type { ProgressStore } from "../../../shared/storage/stores";
@@ -12,8 +13,6 @@ export interface EarlierWork {
     /** The lessons of which this browser has progress, files or a checkpoint. */
     storedLessons(): Promise<string[]>;
 }
-
-const CARRIES_OVER = "Your progress and files carry over.";
 
 const ask = async (question: SameIdQuestion): Promise<string | undefined> =>
     (await import("./ask-same-id")).askSameId(question);
@@ -43,23 +42,23 @@ export async function chooseId(
             unseen--;
             earlier.push({
                 id: copy,
-                label: `Replace “${withCopyNumber(known, copy)}”`,
-                effect: `Choose this for a new version of that course. ${CARRIES_OVER}`,
+                label: t("Replace “{title}”", { title: withCopyNumber(known, copy) }),
+                effect: t("Choose this for a new version of that course. Your progress and files carry over."),
             });
         } else if (await hasWork(copy))
             earlier.push({
                 id: copy,
-                label: withCopyNumber("Continue the removed course", copy),
-                effect: `Choose this if it is the same course. ${CARRIES_OVER}`,
+                label: withCopyNumber(t("Continue the removed course"), copy),
+                effect: t("Choose this if it is the same course. Your progress and files carry over."),
             });
         else separate ??= copy;
     }
     if (earlier.length === 0) return id;
-    const effect = "It starts without progress, and your other courses stay as they are.";
+    const effect = t("It starts without progress, and your other courses stay as they are.");
     return ask({
-        title: "Update a course, or add a new one?",
-        description: `“${title}” has the same id as a course that you opened before.`,
-        choices: [{ id: separate, label: "Add as a separate course", effect }, ...earlier],
+        title: t("Update a course, or add a new one?"),
+        description: t("“{title}” has the same id as a course that you opened before.", { title }),
+        choices: [{ id: separate, label: t("Add as a separate course"), effect }, ...earlier],
     });
 }
 
@@ -81,18 +80,23 @@ export async function askAboutServedIds(
         else if (!values.read(keyOf(id), "choice of a course", Boolean)) {
             const title = (await opened.copiesOf(id)).get(id) ?? id;
             const choice = await ask({
-                title: "Use this site's course, or your imported one?",
-                description: `This site now has a course with the same id as “${title}”, which you opened from a file.`,
+                title: t("Use this site's course, or your imported one?"),
+                description: t(
+                    "This site now has a course with the same id as “{title}”, which you opened from a file.",
+                    { title },
+                ),
                 choices: [
                     {
                         id: "site",
-                        label: "Use this site's course",
-                        effect: `Choose this if it is the same course. It replaces your imported copy. ${CARRIES_OVER}`,
+                        label: t("Use this site's course"),
+                        effect: t(
+                            "Choose this if it is the same course. It replaces your imported copy. Your progress and files carry over.",
+                        ),
                     },
                     {
                         id: "imported",
-                        label: "Keep the imported course",
-                        effect: "This site's course stays hidden until you remove yours.",
+                        label: t("Keep the imported course"),
+                        effect: t("This site's course stays hidden until you remove yours."),
                     },
                 ],
             });

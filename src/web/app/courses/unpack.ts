@@ -1,4 +1,5 @@
 /** Loaded when a course is opened from a file: most visits need neither the parser of whole courses nor the packer. */
+import { msg } from "../../../shared/i18n/message";
 import { checkKinds } from "../../../course/checks/registry";
 import { NEWER_FORMAT } from "../../../course/format/format";
 import { INDEX_PATH } from "../../../course/format/lesson-address";
@@ -23,8 +24,8 @@ export async function unpack(packed: Blob): Promise<Unpacked> {
     if (course.start.first === undefined && !drills)
         throw new DrydockError(
             "course.empty",
-            `The course "${about.title}" has no lesson that this page can read.`,
-            "Reload the page for its newest version, or tell the course's author.",
+            msg('The course "{title}" has no lesson that this page can read.', { title: about.title }),
+            msg("Reload the page for its newest version, or tell the course's author."),
         );
     const lessons = parts.flatMap(part => part.lessons.map(({ id }) => id));
     return { id: about.id, title: about.title, lessons, files: course.files };

@@ -1,4 +1,6 @@
 /** The downloads, put together from the browser's parts. The caller has checked that it has them. */
+import { usedLanguages } from "./store-language";
+import { language } from "../../ui/translation/language.svelte";
 import { DrydockError } from "../../../shared/errors";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { siteUrl, storageName } from "../../../shared/browser/site";
@@ -28,6 +30,7 @@ export function openDownloads(options: Pick<OfflineOptions, "lessons" | "openPoi
             records: new Records(storage, site),
             shell,
             lessons: lessonsFor(options),
+            languages: usedLanguages,
             async freeBytes() {
                 const { quota, usage = 0 } = (await secureContext.storageEstimate?.()) ?? {};
                 return quota === undefined ? undefined : quota - usage;
@@ -36,6 +39,7 @@ export function openDownloads(options: Pick<OfflineOptions, "lessons" | "openPoi
         { exclusively, announce: () => channel.postMessage("changed") },
     );
     channel.onmessage = () => void downloads.sync();
+    language.switched.listen(() => void downloads.sync());
     addEventListener("online", () => void downloads.sync());
     return downloads;
 }

@@ -1,4 +1,5 @@
 /** The parts of the page that need no open lesson and no VM: courses, storage, the LMS or class, and offline use. */
+import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";
 import { DrydockError } from "../../../shared/errors";
 import { openedLinkId, profileOfLms } from "../../../shared/browser/profile";
 import { courseOf, hasOwnCourse, picturePath } from "../../../course/format/lesson-address";
@@ -56,6 +57,7 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         : undefined;
     const lms = profileOfLms() ? await (await import("../scorm/open-lms")).openLms(kept, tell) : undefined;
     const { playgrounds } = await configured;
+    lessonTranslations.loadFrom(fetchLesson);
     const lessons = new Lessons(studentSeed(kept, lms?.seed), fetchLesson, playgrounds);
     const tab = tabName(() => sessionStorage);
     const [config, stores, read] = await Promise.all([

@@ -2,6 +2,7 @@
 import "../buffer";
 import "../../ui/theme.css";
 import { mount } from "svelte";
+import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";
 import { siteStorage, siteUrl } from "../../../shared/browser/site";
 import { picturePath } from "../../../course/format/lesson-address";
 import { KeptValues } from "../../../shared/storage/saved-values";
@@ -33,12 +34,13 @@ export async function read({ missing, own, config, fetchFile }: Reading): Promis
     followTheme(new Settings(kept));
     await followLanguage(kept);
     allowTranslation();
+    lessonTranslations.loadFrom(fetchFile);
     const lessons = new Lessons(studentSeed(kept), fetchFile);
     const configured = readConfig(config);
     const library: Library = {
         async courses() {
             const ids = [...(own ? [undefined] : []), ...(await configured).courses];
-            return Promise.all(ids.map(id => lessons.loadIndex(id)));
+            return Promise.all(ids.map(id => lessons.loadShownIndex(id)));
         },
         lesson: id => lessons.load(id),
         picture: (id, path) => siteUrl(picturePath(id, path)).href,

@@ -1,3 +1,4 @@
+import { locale, t } from "../../../shared/i18n/translate";
 import { element } from "../common/element";
 
 /** On a phone the window is no wider than the figure, so it grows by this much and scrolls. */
@@ -13,10 +14,10 @@ export function enlarge(picture: HTMLElement, caption: string, opener: HTMLEleme
     const copy = picture.cloneNode(true) as HTMLElement;
     copy.style.width = `${Math.round(Math.max(fitting || 0, width * LEAST_GROWTH))}px`;
     const { alt } = (copy.querySelector("img") ?? copy) as HTMLImageElement;
-    const close = element("button", { type: "button", className: "button", lang: "en" }, "Close");
+    const close = element("button", { type: "button", className: "button", lang: locale() }, t("Close"));
     const view = element("div", { className: "view", tabIndex: 0 }, copy);
     view.setAttribute("role", "group");
-    view.setAttribute("aria-label", "Enlarged figure");
+    view.setAttribute("aria-label", t("Enlarged figure"));
     const dialog = element(
         "dialog",
         { className: "enlarged", lang: picture.closest<HTMLElement>("[lang]")?.lang ?? "" },
@@ -24,7 +25,7 @@ export function enlarge(picture: HTMLElement, caption: string, opener: HTMLEleme
         view,
         element("p", { ariaHidden: "true" }, alt),
     );
-    dialog.setAttribute("aria-label", caption || "Figure");
+    dialog.setAttribute("aria-label", caption || t("Figure"));
     // the backdrop counts as the dialog itself
     dialog.onclick = ({ target }) => void ((target === dialog || target === close) && dialog.close());
     // the page's shortcuts would act on what is behind it

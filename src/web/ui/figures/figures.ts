@@ -1,8 +1,10 @@
 /** Makes the pictures of rendered Markdown follow the theme, draws its Mermaid blocks, and lets figures be enlarged. */
 import "./figures.css";
+import { locale, t } from "../../../shared/i18n/translate";
+import { msg } from "../../../shared/i18n/message";
 import type { Lesson } from "../../../course/format/lesson";
 import { parseDocument } from "../../../course/format/markdown/document";
-import { asDrydockError } from "../../../shared/errors";
+import { asDrydockError, translateError } from "../../../shared/errors";
 import { element } from "../common/element";
 import { enlarge } from "./enlarge";
 import type { Drawing } from "./mermaid";
@@ -47,14 +49,16 @@ async function showMermaid(figure: HTMLElement, code: string): Promise<void> {
         addDark(image, dark);
         offerEnlarging(figure);
     } catch (thrown) {
-        const { message, advice } = asDrydockError(
-            thrown,
-            "diagram.not-loaded",
-            "Could not load this diagram.",
-            "Check your connection and reload the page.",
+        const { message, advice } = translateError(
+            asDrydockError(
+                thrown,
+                "diagram.not-loaded",
+                msg("Could not load this diagram."),
+                msg("Check your connection and reload the page."),
+            ),
         );
         figure.prepend(
-            element("p", { className: "diagram-error", lang: "en" }, element("b", {}, message), " ", advice),
+            element("p", { className: "diagram-error", lang: locale() }, element("b", {}, message), " ", advice),
         );
     }
 }
@@ -62,8 +66,12 @@ async function showMermaid(figure: HTMLElement, code: string): Promise<void> {
 function offerEnlarging(figure: HTMLElement): void {
     const picture = figure.querySelector<HTMLElement>(".themed, img")!;
     const caption = figure.querySelector("figcaption")?.textContent ?? "";
-    const button = element("button", { type: "button", className: "button quiet enlarge", lang: "en" }, "Enlarge");
-    button.setAttribute("aria-label", caption ? `Enlarge: ${caption}` : "Enlarge the figure");
+    const button = element(
+        "button",
+        { type: "button", className: "button quiet enlarge", lang: locale() },
+        t("Enlarge"),
+    );
+    button.setAttribute("aria-label", caption ? t("Enlarge: {caption}", { caption }) : t("Enlarge the figure"));
     button.setAttribute("aria-haspopup", "dialog");
     button.onclick = picture.onclick = () => enlarge(picture, caption, button);
     picture.after(button);

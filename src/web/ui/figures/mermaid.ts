@@ -4,6 +4,7 @@
  * further script, and the page shows only the finished SVG, as an image.
  */
 import script from "@mermaid-js/tiny/dist/mermaid.tiny.js?url";
+import { msg } from "../../../shared/i18n/message";
 import { INK, MUTED, PALETTE } from "../../../course/format/diagrams/palette";
 import { LIMITS } from "../../../course/format/read/limits";
 import { encodeText, toBase64 } from "../../../shared/bytes/bytes";
@@ -36,9 +37,14 @@ export function drawMermaid(code: string): Promise<Drawing> {
         } catch (cause) {
             // an error of the frame is no instance of this window's Error
             const reason = (cause as Partial<Error> | undefined)?.message ?? messageOf(cause);
-            throw new DrydockError("diagram.invalid", "Mermaid could not draw this diagram.", reason.slice(0, 500), {
-                cause,
-            });
+            throw new DrydockError(
+                "diagram.invalid",
+                msg("Mermaid could not draw this diagram."),
+                reason.slice(0, 500),
+                {
+                    cause,
+                },
+            );
         }
     });
     last = drawing.catch(() => undefined); // its caller has the error
@@ -68,8 +74,8 @@ async function load(): Promise<Mermaid> {
     loading = undefined;
     throw new DrydockError(
         "diagram.not-loaded",
-        "Could not load this diagram.",
-        "Check your connection and reload the page.",
+        msg("Could not load this diagram."),
+        msg("Check your connection and reload the page."),
     );
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import { msg } from "../../../shared/i18n/message";
     import type { CourseOnShow, CourseTexts } from "../course-pages/course-list";
     import Loaded from "../course-pages/Loaded.svelte";
@@ -26,8 +27,8 @@
     >
         {#snippet children(terms)}
             <div class="glossary" {@attach arrive}>
-                <h1 tabindex="-1">Glossary</h1>
-                {#if terms.length === 0}<p>This course has no glossary.</p>
+                <h1 tabindex="-1">{t("Glossary")}</h1>
+                {#if terms.length === 0}<p>{t("This course has no glossary.")}</p>
                 {:else}
                     <TermList {terms} lang={course.language} addressOf={term => addressOfPage("glossary", id, term)} />
                 {/if}

@@ -10,7 +10,7 @@
     }
     let { terms, lang, addressOf }: Props = $props();
     // not toSorted, which the browsers that can only read lessons lack
-    const sorted = $derived([...terms].sort((one, other) => one.term.localeCompare(other.term)));
+    const sorted = $derived([...terms].sort((one, other) => one.term.localeCompare(other.term, lang)));
 
     function link(holder: HTMLElement): void {
         for (const one of holder.querySelectorAll<HTMLAnchorElement>("a[data-term]")) {

@@ -1,5 +1,6 @@
 /** Shows the definition of a linked term in a box below the link. */
 import "./definitions.css";
+import { locale, t } from "../../../shared/i18n/translate";
 import type { Term } from "../../../course/format/glossary/terms";
 import type { Stop } from "../../../shared/async/lifetime";
 import { element } from "../common/element";
@@ -35,11 +36,11 @@ export const defineTerms =
                     " ",
                     element("span", { innerHTML: inlineHtml(term.definition) }),
                 );
-            else box.append("The glossary does not define this term.");
+            else box.append(t("The glossary does not define this term."));
             if (term && addressOf)
                 box.append(
                     " ",
-                    element("a", { className: "more", href: addressOf(id), lang: "en" }, "Open the glossary"),
+                    element("a", { className: "more", href: addressOf(id), lang: locale() }, t("Open the glossary")),
                 );
             link.after(box);
             link.setAttribute("aria-expanded", "true");

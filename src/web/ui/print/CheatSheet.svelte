@@ -1,4 +1,6 @@
 <script lang="ts">
+    import Rich from "../translation/Rich.svelte";
+    import { msg } from "../../../shared/i18n/message";
     import type { RecapCommand } from "../../../course/format/recap/schema";
     import { inlineHtml } from "../lesson/prose";
 
@@ -22,7 +24,11 @@
 </script>
 
 <section class="cheat-sheet" {@attach fit}>
-    <h1><span {lang}>{title}</span>: cheat sheet</h1>
+    <h1>
+        <Rich text={msg("<name>{title}</name>: cheat sheet", { title })}
+            >{#snippet name(text: string)}<span {lang}>{text}</span>{/snippet}</Rich
+        >
+    </h1>
     <dl {lang}>
         {#each commands as { command, does }, index (index)}
             <div>

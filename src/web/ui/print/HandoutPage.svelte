@@ -1,5 +1,7 @@
 <script lang="ts">
     import Printer from "@lucide/svelte/icons/printer";
+    import { lessonTranslations } from "../translation/lesson-translations.svelte";
+    import { t } from "../../../shared/i18n/translate";
     import { msg } from "../../../shared/i18n/message";
     import type { Lesson } from "../../../course/format/lesson";
     import { isExamCourse } from "../../../course/format/lesson-address";
@@ -36,20 +38,21 @@
 </script>
 
 {#if !part}
-    <h1 tabindex="-1" {@attach focus}>This course has no such part</h1>
-    <p><a href={addressOfPage("course", course.id)}>Course overview</a></p>
+    <h1 tabindex="-1" {@attach focus}>{t("This course has no such part")}</h1>
+    <p><a href={addressOfPage("course", course.id)}>{t("Course overview")}</a></p>
 {:else}
     {#key ids}<Loaded waiting={msg("Loading the handout…")} failed={msg("Could not load the handout")} {load}>
-            {#snippet children(lessons)}
+            {#snippet children(sources)}
+                {@const lessons = sources.map(lesson => lessonTranslations.shown(lesson))}
                 {@const commands = cheatSheetOf(lessons, part.cheatSheet)}
                 {@const terms = termsOf(lessons)}
                 <div class="handout">
                     <div class="tools">
                         <button class="button primary" onclick={() => print()}
-                            ><Printer size={14} aria-hidden="true" />Print</button
+                            ><Printer size={14} aria-hidden="true" />{t("Print")}</button
                         >
                         {#if commands.length > 0}
-                            <label><input type="checkbox" bind:checked={sheetOnly} />Only the cheat sheet</label>
+                            <label><input type="checkbox" bind:checked={sheetOnly} />{t("Only the cheat sheet")}</label>
                         {/if}
                     </div>
                     {#if !sheetOnly}
@@ -61,14 +64,14 @@
                                 {#each lessons as { id, title } (id)}<li>{title}</li>{/each}
                             </ol>
                         </header>
-                        {#each lessons as lesson (lesson.id)}
+                        {#each sources as lesson (lesson.id)}
                             <div class="sheets">
                                 <PrintedLesson {lesson} picture={path => texts.picture(lesson.id, path)} />
                             </div>
                         {/each}
                         {#if terms.length > 0}
                             <section class="sheets terms">
-                                <h1>Glossary</h1>
+                                <h1>{t("Glossary")}</h1>
                                 <TermList {terms} lang={course.language} />
                             </section>
                         {/if}

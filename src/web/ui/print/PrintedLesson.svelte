@@ -1,4 +1,6 @@
 <script lang="ts">
+    import { lessonTranslations } from "../translation/lesson-translations.svelte";
+    import { locale, t } from "../../../shared/i18n/translate";
     import type { Lesson } from "../../../course/format/lesson";
     import { courseOf, inCourse } from "../../../course/format/lesson-address";
     import { placeQuestions } from "../../../course/format/markdown/placed-questions";
@@ -12,7 +14,7 @@
 
     /** A lesson on paper: its text and figures, all steps one after the other. In a challenge or a drill, the recap and the text for a passed step would give the solution away. */
     let {
-        lesson,
+        lesson: source,
         picture,
         onPaper = false,
     }: {
@@ -21,6 +23,8 @@
         /** It is never on a screen, so its terms open no definitions. */
         onPaper?: boolean;
     } = $props();
+
+    const lesson = $derived(lessonTranslations.shown(source));
 
     function html(markdown: string): string {
         const holder = document.createElement("template");
@@ -49,29 +53,36 @@
 <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
 {#snippet text(markdown: string)}{@html html(markdown)}{/snippet}
 
-<article lang={lesson.language} {@attach holder => void showFigures(holder)} {@attach defineTerms(lesson.terms)}>
-    <h1>{lesson.title}</h1>
-    {@render text(lesson.introduction)}
-    {#each lesson.steps as step, index (step.id)}
-        <h2>{index + 1}. {step.title}</h2>
-        {#each placeQuestions(step.prose, step.questions) as part, place (place)}
-            {#if typeof part === "string"}
-                {@render text(part)}
-            {:else}
-                <p class="question"><Sentence text={part.ask} /></p>
-                {#if part.choices.length > 0}<ul>
-                        {#each part.choices as choice (choice)}<li><Sentence text={choice} /></li>{/each}
-                    </ul>{/if}
-            {/if}
+<!-- its figures are made active once -->
+{#key lesson}<article
+        lang={lesson.language}
+        {@attach holder => void showFigures(holder)}
+        {@attach defineTerms(lesson.terms)}
+    >
+        <h1>{lesson.title}</h1>
+        {@render text(lesson.introduction)}
+        {#each lesson.steps as step, index (step.id)}
+            <h2>{index + 1}. {step.title}</h2>
+            {#each placeQuestions(step.prose, step.questions) as part, place (place)}
+                {#if typeof part === "string"}
+                    {@render text(part)}
+                {:else}
+                    <p class="question"><Sentence text={part.ask} /></p>
+                    {#if part.choices.length > 0}<ul>
+                            {#each part.labels ?? part.choices as choice, at (at)}<li>
+                                    <Sentence text={choice} />
+                                </li>{/each}
+                        </ul>{/if}
+                {/if}
+            {/each}
+            <p class="goal"><span lang={locale()}>{t("Goal:")}</span> {step.goal}</p>
+            {#if step.after && showsAll}{@render text(step.after)}{/if}
         {/each}
-        <p class="goal"><span lang="en">Goal:</span> {step.goal}</p>
-        {#if step.after && showsAll}{@render text(step.after)}{/if}
-    {/each}
-    {#if lesson.recap && showsAll}
-        <h2 class="recap" lang="en">Recap</h2>
-        <Recap recap={lesson.recap} lang={lesson.language} {text} />
-    {/if}
-</article>
+        {#if lesson.recap && showsAll}
+            <h2 class="recap" lang={locale()}>{t("Recap")}</h2>
+            <Recap recap={lesson.recap} lang={lesson.language} {text} />
+        {/if}
+    </article>{/key}
 
 <style>
     article {

@@ -17,5 +17,7 @@
 <!-- the browser takes the page as it is when the event has been handled -->
 <svelte:window onbeforeprint={() => flushSync(() => (printing = true))} onafterprint={() => (printing = false)} />
 {#if printing}
-    <div class="printed"><PrintedLesson lesson={workbench.lesson.lesson} picture={workbench.picture} onPaper /></div>
+    <div class="printed">
+        <PrintedLesson lesson={workbench.lesson.state.lesson} picture={workbench.picture} onPaper />
+    </div>
 {/if}

@@ -1,7 +1,12 @@
 <!-- One question of a review. It takes one answer, and then shows the right one. -->
 <script lang="ts">
+    import { translateQuestion } from "../../../course/format/translation/translate-lesson";
+    import { lessonTranslations } from "../translation/lesson-translations.svelte";
+    import Rich from "../translation/Rich.svelte";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import { msg, type Translatable } from "../../../shared/i18n/message";
     import { judge, type ReviewQuestion } from "../../../course/practice/questions";
-    import { messageOf } from "../../../shared/errors";
+    import { textOf } from "../../../shared/errors";
     import QuestionField from "../lesson/QuestionField.svelte";
     import Sentence from "../lesson/Sentence.svelte";
     import { addressOf } from "../routes/address";
@@ -17,8 +22,9 @@
     }
     let { asked, heading, missed, isLast, onanswered, onnext }: Props = $props();
     const { lesson, step, question, answer, explanation } = $derived(asked);
+    const shown = $derived(lessonTranslations.textsOf(lesson));
     let text = $state("");
-    let retry = $state("");
+    let retry = $state.raw<Translatable>("");
     let result = $state<"right" | "wrong" | "unknown">();
     const focus = (element: HTMLElement): void => element.focus();
     const take = (given: string): void => void ((text = given), (retry = ""));
@@ -32,7 +38,7 @@
 
     async function check(event: SubmitEvent): Promise<void> {
         event.preventDefault();
-        const verdict = await judge(asked, text).catch((thrown: unknown) => ({ retry: messageOf(thrown) }));
+        const verdict = await judge(asked, text).catch((thrown: unknown) => ({ retry: textOf(thrown) }));
         if ("retry" in verdict) retry = verdict.retry;
         else settle(verdict.outcome === "passed" ? "right" : "wrong");
     }
@@ -42,11 +48,18 @@
     <div>
         <h2 tabindex="-1" {@attach focus}>{heading}</h2>
         <p class="facts">
-            <span lang={lesson.language}>{lesson.title}</span>{missed ? " · You got this wrong last time." : ""}
+            <span lang={shown.language}>{shown.translate(lesson.title)}</span>{missed
+                ? ` · ${t("You got this wrong last time.")}`
+                : ""}
         </p>
     </div>
-    <fieldset disabled={result !== undefined} lang={lesson.language} role="presentation">
-        <QuestionField {question} answer={text} onanswer={take} ontype={take} />
+    <fieldset disabled={result !== undefined} lang={shown.language} role="presentation">
+        <QuestionField
+            question={translateQuestion(question, shown.translate)}
+            answer={text}
+            onanswer={take}
+            ontype={take}
+        />
     </fieldset>
     {#if result}
         <div
@@ -58,27 +71,37 @@
             {@attach focus}
         >
             <h3 id="review-verdict">
-                {{ right: "Correct", wrong: "Not correct", unknown: "Here is the answer" }[result]}
+                {{ right: t("Correct"), wrong: t("Not correct"), unknown: t("Here is the answer") }[result]}
             </h3>
             <div id="review-answer">
                 {#if result !== "right"}
-                    <p>{answer.length > 1 ? "The right answers:" : "The right answer:"}</p>
-                    <ul lang={lesson.language}>
-                        {#each answer as one, index (index)}<li><Sentence text={one} /></li>{/each}
+                    <p>
+                        {t("{count, plural, one {The right answer:} other {The right answers:}}", {
+                            count: answer.length,
+                        })}
+                    </p>
+                    <ul lang={shown.language}>
+                        {#each answer as one, index (index)}<li><Sentence text={shown.translate(one)} /></li>{/each}
                     </ul>
                 {/if}
-                {#if explanation}<p lang={lesson.language}><Sentence text={explanation} /></p>{/if}
+                {#if explanation}<p lang={shown.language}><Sentence text={shown.translate(explanation)} /></p>{/if}
             </div>
         </div>
         <div class="actions">
-            <button class="button primary" type="button" onclick={onnext}>{isLast ? "Finish" : "Next question"}</button>
-            <a href={addressOf(lesson.id, step.id)}>Open the step: <span lang={lesson.language}>{step.title}</span></a>
+            <button class="button primary" type="button" onclick={onnext}
+                >{isLast ? t("Finish") : t("Next question")}</button
+            >
+            <a href={addressOf(lesson.id, step.id)}
+                ><Rich text={msg("Open the step: <name>{title}</name>", { title: shown.translate(step.title) })}
+                    >{#snippet name(title: string)}<span lang={shown.language}>{title}</span>{/snippet}</Rich
+                ></a
+            >
         </div>
     {:else}
-        {#if retry}<p class="retry" role="alert">{retry}</p>{/if}
+        {#if retry}<p class="retry" role="alert">{translate(retry)}</p>{/if}
         <div class="actions">
-            <button class="button primary" type="submit">Check</button>
-            <button class="button" type="button" onclick={() => settle("unknown")}>I don't know</button>
+            <button class="button primary" type="submit">{t("Check", undefined, "button")}</button>
+            <button class="button" type="button" onclick={() => settle("unknown")}>{t("I don't know")}</button>
         </div>
     {/if}
 </form>

@@ -2,6 +2,7 @@
 <script lang="ts">
     import Repeat from "@lucide/svelte/icons/repeat";
     import { onMount, untrack } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import { savedHistory } from "../../../course/practice/saved-history";
     import type { CourseList } from "../course-pages/course-list";
     import { REVIEW_ADDRESS } from "../routes/address";
@@ -20,11 +21,11 @@
 <section aria-labelledby="review">
     <Repeat size={22} aria-hidden="true" />
     <div>
-        <h2 id="review">Review</h2>
-        <p>{review.plan ? planSummary(review.plan) : "Looking for questions to review…"}</p>
+        <h2 id="review">{t("Review")}</h2>
+        <p>{review.plan ? planSummary(review.plan) : t("Looking for questions to review…")}</p>
         {#each review.problems as problem (problem)}<p class="problem">{problem}</p>{/each}
     </div>
-    {#if mayHaveQuestions}<a class="button" href={REVIEW_ADDRESS}>Review now</a>{/if}
+    {#if mayHaveQuestions}<a class="button" href={REVIEW_ADDRESS}>{t("Review now")}</a>{/if}
     <DrillLinks {review} />
 </section>
 

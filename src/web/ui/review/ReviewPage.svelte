@@ -1,6 +1,7 @@
 <!-- A review: the questions that were due when it began, one at a time. -->
 <script lang="ts">
     import { onMount, untrack } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import type { ReviewQuestion } from "../../../course/practice/questions";
     import { savedHistory } from "../../../course/practice/saved-history";
     import type { Due } from "../../../course/practice/schedule";
@@ -33,14 +34,14 @@
 </script>
 
 <div class="review">
-    <h1 tabindex="-1" {@attach focus}>Review</h1>
+    <h1 tabindex="-1" {@attach focus}>{t("Review")}</h1>
     {#each review.problems as problem (problem)}<p class="problem" role="alert">{problem}</p>{/each}
     {#if current}
         {#key current}
             <QuestionCard
                 asked={current.item}
                 missed={current.missed}
-                heading="Question {position + 1} of {round.length}"
+                heading={t("Question {number} of {count}", { number: position + 1, count: round.length })}
                 isLast={position === round.length - 1}
                 onanswered={outcome => {
                     if (outcome === "passed") correct++;
@@ -49,21 +50,25 @@
                 onnext={() => position++}
             />
         {/key}
-        <p class="note">A review does not change your marks or your progress.</p>
+        <p class="note">{t("A review does not change your marks or your progress.")}</p>
     {:else}
         {#if round.length > 0}
-            <h2 tabindex="-1" {@attach focus}>You got {correct} of {round.length} right</h2>
+            <h2 tabindex="-1" {@attach focus}>
+                {t("You got {correct} of {count} right", { correct, count: round.length })}
+            </h2>
         {/if}
         <p role="status">
-            {#if !review.plan}Looking for questions to review…
+            {#if !review.plan}{t("Looking for questions to review…")}
             {:else if due.length === 0}{planSummary(review.plan)}
-            {:else}That is enough for today, but you can continue if you like.{/if}
-            {#if correct < round.length}What you missed comes back on another day, ahead of the rest.{/if}
+            {:else}{t("That is enough for today, but you can continue if you like.")}{/if}
+            {#if correct < round.length}{t("What you missed comes back on another day, ahead of the rest.")}{/if}
         </p>
         <DrillLinks {review} />
         <div class="actions">
-            <a class="button primary" href={START_ADDRESS}>Back to the courses</a>
-            {#if due.length > 0}<button class="button" onclick={begin}>Review {due.length} more</button>{/if}
+            <a class="button primary" href={START_ADDRESS}>{t("Back to the courses")}</a>
+            {#if due.length > 0}<button class="button" onclick={begin}
+                    >{t("Review {count} more", { count: due.length })}</button
+                >{/if}
         </div>
     {/if}
 </div>

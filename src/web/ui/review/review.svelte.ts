@@ -1,11 +1,12 @@
 /** What is due, kept up to date with the student's progress and practice history. */
+import { t, translate } from "../../../shared/i18n/translate";
+import { type Translatable } from "../../../shared/i18n/message";
 import { mergeHistory, newEntry, type Outcome, type PracticeEntry } from "../../../course/practice/history";
 import type { ReviewQuestion } from "../../../course/practice/questions";
 import { planReview, type ReviewPlan } from "../../../course/practice/review-plan";
 import type { HistoryStore } from "../../../course/practice/saved-history";
 import type { Due } from "../../../course/practice/schedule";
-import { DrydockError, messageOf } from "../../../shared/errors";
-import { plural } from "../common/format";
+import { textWithAdviceOf } from "../../../shared/errors";
 import type { CourseList, CourseOnShow } from "../course-pages/course-list";
 import { drillsOf, lessonsToReview, loadQuestions, type LoadedQuestions, type ReviewDrill } from "./material";
 
@@ -13,7 +14,7 @@ export class Review {
     #courses = $state.raw<readonly CourseOnShow[]>([]);
     #loaded = $state.raw<LoadedQuestions>();
     #entries = $state.raw<PracticeEntry[]>();
-    #storageProblem = $state<string>();
+    #storageProblem = $state.raw<Translatable>();
     #now = $state(Date.now());
     /** The finished lessons that `#loaded` is for, or will be. */
     #wanted: string | undefined;
@@ -42,8 +43,14 @@ export class Review {
     /** Why questions are missing, or answers are not saved. */
     get problems(): string[] {
         const unreachable = this.#loaded?.unreachable ?? 0;
-        const missing = `The review leaves out ${plural(unreachable, "finished lesson")} that could not be loaded. Without a network, it has only downloaded lessons.`;
-        return [...(unreachable > 0 ? [missing] : []), ...(this.#storageProblem ? [this.#storageProblem] : [])];
+        const missing = t(
+            "The review leaves out {count, plural, one {# finished lesson} other {# finished lessons}} that could not be loaded. Without a network, it has only downloaded lessons.",
+            { count: unreachable },
+        );
+        return [
+            ...(unreachable > 0 ? [missing] : []),
+            ...(this.#storageProblem ? [translate(this.#storageProblem)] : []),
+        ];
     }
 
     /** Returns its stop. */
@@ -78,7 +85,7 @@ export class Review {
     }
 
     #report(thrown: unknown): undefined {
-        this.#storageProblem = `${messageOf(thrown)} ${thrown instanceof DrydockError ? thrown.advice : ""}`;
+        this.#storageProblem = textWithAdviceOf(thrown);
     }
 
     async #followCourses(): Promise<void> {

@@ -1,5 +1,6 @@
+import { t, translate } from "../../../shared/i18n/translate";
+import { msg, sentences } from "../../../shared/i18n/message";
 import type { ReviewPlan } from "../../../course/practice/review-plan";
-import { plural } from "../common/format";
 
 const DAY = 86_400_000;
 
@@ -10,12 +11,23 @@ export function planSummary({ questions, drills, next }: ReviewPlan<unknown>, no
     if (questions.length > 0) {
         const minutes = Math.ceil(questions.length / QUESTIONS_PER_MINUTE);
         const missed = questions.filter(one => one.missed).length;
-        const first = missed > 0 ? ` It starts with ${missed} that you got wrong.` : "";
-        return `${plural(questions.length, "question")} from your finished lessons, about ${plural(minutes, "minute")}.${first}`;
+        const summary = msg(
+            "{count, plural, one {# question} other {# questions}} from your finished lessons, about {minutes, plural, one {# minute} other {# minutes}}.",
+            { count: questions.length, minutes },
+        );
+        return translate(
+            sentences(
+                summary,
+                missed > 0 && msg("It starts with {count, number} that you got wrong.", { count: missed }),
+            ),
+        );
     }
-    if (drills.length > 0) return "No questions are due.";
-    if (next === undefined) return "Nothing to review yet. Questions from the lessons that you finish come back here.";
+    if (drills.length > 0) return t("No questions are due.");
+    if (next === undefined)
+        return t("Nothing to review yet. Questions from the lessons that you finish come back here.");
     // rounded, since a change to or from summer time makes a day an hour shorter or longer
     const days = Math.round((next - new Date(now).setHours(0, 0, 0, 0)) / DAY);
-    return `You are up to date. The next review is ${days <= 1 ? "tomorrow" : `in ${days} days`}.`;
+    return t("You are up to date. The next review is {days, plural, =1 {tomorrow} other {in # days}}.", {
+        days: Math.max(1, days),
+    });
 }

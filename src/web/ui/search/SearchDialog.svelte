@@ -1,9 +1,10 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import Search from "@lucide/svelte/icons/search";
+    import { textWithAdviceOf } from "../../../shared/errors";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { courseOf, isGlossary } from "../../../course/format/lesson-address";
     import { addressOf, addressOfPage } from "../routes/address";
-    import { plural } from "../common/format";
     import type { LessonSearch } from "./lesson-search.svelte";
     import { marked } from "./marked";
 
@@ -50,28 +51,30 @@
                 field?.select();
             }}
         >
-            <Dialog.Title class="visually-hidden">Search the lessons</Dialog.Title>
+            <Dialog.Title class="visually-hidden">{t("Search the lessons")}</Dialog.Title>
             <div class="field">
                 <Search size={16} aria-hidden="true" />
                 <input
                     bind:this={field}
                     bind:value={search.query}
                     type="search"
-                    placeholder="Search lessons, commands and terms"
-                    aria-label="Search the lessons"
+                    placeholder={t("Search lessons, commands and terms")}
+                    aria-label={t("Search the lessons")}
                     autocomplete="off"
                     spellcheck="false"
                 />
-                <Dialog.Close class="button quiet">Close</Dialog.Close>
+                <Dialog.Close class="button quiet">{t("Close")}</Dialog.Close>
             </div>
             {#if problem}
-                <p class="note" role="alert">{problem.message} {problem.advice}</p>
+                <p class="note" role="alert">{translate(textWithAdviceOf(problem))}</p>
             {:else}
                 <p class={found.length > 0 ? "visually-hidden" : "note"} role="status">
-                    {#if !asked}Type a word or its first letters: “volume”, “docker exec”, “port”.
-                    {:else if !ready}Loading the lessons…
-                    {:else if found.length === 0}No results for “{search.query.trim()}”. Try fewer or different words.
-                    {:else}{plural(found.length, "result")}{/if}
+                    {#if !asked}{t("Type a word or its first letters: “volume”, “docker exec”, “port”.")}
+                    {:else if !ready}{t("Loading the lessons…")}
+                    {:else if found.length === 0}{t("No results for “{query}”. Try fewer or different words.", {
+                            query: search.query.trim(),
+                        })}
+                    {:else}{t("{count, plural, one {# result} other {# results}}", { count: found.length })}{/if}
                 </p>
             {/if}
             {#if found.length > 0}
@@ -89,7 +92,7 @@
                             >
                                 <span class="title">{@render words(title, terms)}</span>
                                 <span class="of"
-                                    >{isGlossary(lesson) ? "Glossary" : step === undefined ? "Lesson" : of}</span
+                                    >{isGlossary(lesson) ? t("Glossary") : step === undefined ? t("Lesson") : of}</span
                                 >
                                 <span class="excerpt" class:command translate={command ? "no" : "yes"}
                                     >{@render words(excerpt, terms)}</span

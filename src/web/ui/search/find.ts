@@ -24,12 +24,25 @@ const EXACT_TITLE = 10;
 
 const isSame = (title: string, query: string): boolean => title.toLowerCase() === query.trim().toLowerCase();
 
+const words: (text: string) => string[] = MiniSearch.getDefault("tokenize");
+
+/** Chinese and Japanese have no spaces, so their words are found by overlapping pairs of characters. */
+const tokenize = (text: string): string[] =>
+    words(
+        text.replace(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]+/gu, run => {
+            const characters = [...run];
+            const pairs = characters.slice(1).map((second, at) => characters[at] + second);
+            return ` ${pairs.join(" ") || run} `;
+        }),
+    );
+
 export type Find = (query: string) => Found[];
 
 export function createFind(texts: readonly SearchText[]): Find {
     const titles = new Map(texts.filter(one => one.step === undefined).map(one => [one.lesson, one.title]));
     const index = new MiniSearch<SearchText & { id: number; of: string }>({
         fields: ["title", "of", "commands", "text"],
+        tokenize,
         searchOptions: {
             boost: { title: 5, commands: 2, of: 1.5 },
             prefix: true,

@@ -1,3 +1,5 @@
+import { language } from "../translation/language.svelte";
+import { msg } from "../../../shared/i18n/message";
 import type { SearchText } from "../../../course/format/search-texts";
 import { asDrydockError, type DrydockError } from "../../../shared/errors";
 import type { Find, Found } from "./find";
@@ -10,7 +12,9 @@ export class LessonSearch {
     #problem = $state.raw<DrydockError>();
     readonly #found = $derived(this.#find && this.#query.trim() !== "" ? this.#find(this.#query) : []);
 
-    constructor(private readonly source: { texts(): Promise<SearchText[]> }) {}
+    constructor(private readonly source: { texts(): Promise<SearchText[]> }) {
+        language.switched.listen(() => this.forget());
+    }
 
     get shown(): boolean {
         return this.#shown;
@@ -57,8 +61,8 @@ export class LessonSearch {
             this.#problem = asDrydockError(
                 thrown,
                 "search.failed",
-                "The lessons could not be searched.",
-                "Close the search and open it again.",
+                msg("The lessons could not be searched."),
+                msg("Close the search and open it again."),
             );
         }
     }

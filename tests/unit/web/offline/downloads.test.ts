@@ -51,6 +51,7 @@ let asked: string[];
 let intercept: (path: string) => Response | undefined;
 let checkpoints: { lesson: string; base: string }[];
 let freeBytes: number | undefined;
+let languages: string[];
 let isOnlyTab: boolean;
 
 beforeEach(async () => {
@@ -62,6 +63,7 @@ beforeEach(async () => {
     image = join(folder, "first");
     firstBase = writeTinyImage(image, ["shared", "first"]);
     [earlier, asked, checkpoints, freeBytes, isOnlyTab] = [[], [], [], undefined, true];
+    languages = [];
     intercept = () => undefined;
     caches = new FakeCaches();
     server = await startServer({
@@ -98,6 +100,7 @@ function visit(): Downloads {
             records: new Records(caches.storage, site),
             shell: { install: async () => undefined, tidy: async () => isOnlyTab, remove: async () => undefined },
             lessons: { needs: async id => NEEDS[id], checkpoints: async () => checkpoints },
+            languages: async () => languages,
             freeBytes: async () => freeBytes,
         },
         { exclusively: work => work(), announce: () => undefined },
@@ -132,6 +135,18 @@ function updateSite(chunks = ["shared", "second"]): void {
 }
 
 describe("a download", () => {
+    test("has a translation only once the student has used its language", async () => {
+        const filesOf = (tag: string) => [`lessons/index.${tag}.json`, `lessons/part/plain/translations/${tag}.json`];
+        for (const tag of ["es", "zh-CN"]) for (const path of filesOf(tag)) writeIn(join(folder, "dist"), path, tag);
+        const stored = () => Promise.all(["es", "zh-CN"].flatMap(filesOf).map(offline));
+        const downloads = visit();
+        await downloads.add(["part/plain"]);
+        expect(await stored()).toEqual([undefined, undefined, undefined, undefined]);
+        languages = ["zh-cn"];
+        await downloads.sync();
+        expect(await stored()).toEqual([undefined, undefined, "zh-CN", "zh-CN"]);
+    });
+
     test("has the page, the whole disk and the core, but nothing of other lessons", async () => {
         const downloads = visit();
         await downloads.add(["part/plain"]);

@@ -1,10 +1,12 @@
 /** The check kind `answer`: a question of the lesson, answered in the student's own words or by a choice. */
 import * as v from "valibot";
-import { answerText, normalised, type ChoiceIds } from "../../../../shared/domain/choice-ids";
+import { authored, list, msg, sentences } from "../../../../shared/i18n/message";
+import { narrowed, patternWithoutAccents, withoutAccents } from "../../../../shared/text/typed-text";
+import { answerText, folded, normalised, type ChoiceIds } from "../../../../shared/domain/choice-ids";
 import type { CheckKind, CheckResult } from "../../check";
-import { splitChoices } from "../../../../shared/domain/several-choices";
+import { SEPARATOR, splitChoices } from "../../../../shared/domain/several-choices";
 import { pattern, text, texts } from "../../fields";
-import { failer, pass, spoken } from "../../outcome";
+import { failer, pass } from "../../outcome";
 import { toPattern } from "../../patterns/patterns";
 import { typedNumber } from "./typed-number";
 
@@ -12,7 +14,7 @@ const schema = v.pipe(
     v.strictObject({
         question: text("The id of a question that the step asks."),
         accept: v.optional(
-            texts("The right answer, or a list of right answers. Case and surrounding spaces do not matter."),
+            texts("The right answer, or a list of right answers. Case, accents and surrounding spaces do not matter."),
         ),
         matches: v.optional(pattern("A regular expression that a right answer matches.")),
         all: v.optional(
@@ -58,7 +60,11 @@ const schema = v.pipe(
 );
 
 /** The parser adds the ids of the question's choices, and replaces those in `accept` and `all` with their texts. */
-export type AnswerSpec = v.InferOutput<typeof schema> & ChoiceIds;
+export type AnswerSpec = v.InferOutput<typeof schema> &
+    ChoiceIds & {
+        /** Two of the question's choices differ only in accents or width, so those count. */
+        exact?: true;
+    };
 
 const failures = {
     "answer.none": "The question has not been answered.",
@@ -74,7 +80,7 @@ export const answer: CheckKind<AnswerSpec> = {
     summary: "The answer to a question of the step.",
     schema,
     failures,
-    describe: spec => `the question ${spec.question}`,
+    describe: spec => msg("the question {question}", { question: spec.question }),
     about: ({ question }) => `question ${question}`,
     run: (spec, { answers }) => judgeAnswer(spec, answers.get(spec.question) ?? ""),
 };
@@ -82,56 +88,68 @@ export const answer: CheckKind<AnswerSpec> = {
 export async function judgeAnswer(spec: AnswerSpec, answered: string): Promise<CheckResult> {
     const given = answerText(spec, answered).trim();
     // The result is shown to the student, so it must not contain the expected answer.
-    const expected = "the right answer";
+    const expected = msg("the right answer");
+    // a choice is stored in the lesson's source language, and shown in the student's
+    const found = spec.all
+        ? sentences(
+              ...splitChoices(given)
+                  .flatMap(one => [SEPARATOR, authored(one)])
+                  .slice(1),
+          )
+        : authored(given);
+    const right = pass(msg("The answer is right."));
+    const same = (one: string, other: string): boolean =>
+        spec.exact ? normalised(one) === normalised(other) : folded(one) === folded(other);
     if (given === "")
         return fail("answer.none", {
-            message: "Answer the question in this step.",
+            message: msg("Answer the question in this step."),
             expected,
-            found: "no answer",
+            found: msg("no answer"),
         });
     const wrong = () =>
         fail("answer.wrong", {
-            message: spec.explain ?? `"${given}" is not right. Try it out in the terminal, then answer again.`,
+            message:
+                spec.explain === undefined
+                    ? msg('"{answer}" is not right. Try it out in the terminal, then answer again.', { answer: found })
+                    : authored(spec.explain),
             expected,
-            found: given,
+            found,
         });
     if (spec.all) {
         const chosen = splitChoices(given);
-        if (chosen.some(one => !spec.all!.some(right => same(right, one)))) return wrong();
-        if (spec.all.every(right => chosen.some(one => same(right, one)))) return pass("The answer is right.");
+        if (chosen.some(one => !spec.all!.some(choice => same(choice, one)))) return wrong();
+        if (spec.all.every(choice => chosen.some(one => same(choice, one)))) return right;
         return fail("answer.incomplete", {
-            message: "That is right, but incomplete. Select all that apply.",
-            expected: "all that apply",
-            found: spoken(chosen),
+            message: msg("That is right, but incomplete. Select all that apply."),
+            expected: msg("all that apply"),
+            found: list(chosen.map(authored)),
         });
     }
-    if (
-        spec.accept?.some(one => same(one, given)) ||
-        (spec.matches !== undefined && (await toPattern(spec.matches)).test(given))
-    )
-        return pass("The answer is right.");
+    if (spec.accept?.some(one => same(one, given)) || (await matches(spec, given))) return right;
     if (spec.number === undefined) return wrong();
-    const typed = typedNumber(given);
+    const typed = typedNumber(narrowed(given));
     if (!typed)
         return fail("answer.no-number", {
-            message: "Answer with a single number, with or without a unit.",
-            expected: "a number",
+            message: msg("Answer with a single number, with or without a unit."),
+            expected: msg("a number"),
             found: given,
         });
     const { units } = spec;
     if (units && typed.unit !== "" && !units.some(unit => same(unit, typed.unit)))
         return fail("answer.other-unit", {
-            message: `Give the number in ${spoken(units, "or")}.`,
-            expected: `a number in ${spoken(units, "or")}`,
+            message: msg("Give the number in {units}.", { units: list(units, "or") }),
+            expected: msg("a number in {units}", { units: list(units, "or") }),
             found: given,
         });
-    return typed.values.some(value => near(value, spec.number!, spec.tolerance ?? 0))
-        ? pass("The answer is right.")
-        : wrong();
+    return typed.values.some(value => near(value, spec.number!, spec.tolerance ?? 0)) ? right : wrong();
 }
 
 /** Forgives what binary fractions add: 0.3 is within 0.1 of 0.2. */
 const near = (value: number, wanted: number, tolerance: number) =>
     Math.abs(value - wanted) <= tolerance + 1e-9 * Math.max(1, Math.abs(wanted));
 
-const same = (a: string, b: string) => normalised(a) === normalised(b);
+async function matches({ matches: pattern, exact }: AnswerSpec, given: string): Promise<boolean> {
+    if (pattern === undefined) return false;
+    if ((await toPattern(pattern)).test(given)) return true;
+    return !exact && (await toPattern(patternWithoutAccents(pattern))).test(withoutAccents(narrowed(given)));
+}

@@ -1,8 +1,9 @@
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
-import { answer } from "../../../../../src/course/checks/kinds/answer/answer";
+import { answer, judgeAnswer, type AnswerSpec } from "../../../../../src/course/checks/kinds/answer/answer";
 import { runChecks } from "../../../../../src/course/checks/runner/run";
 import { typedNumber } from "../../../../../src/course/checks/kinds/answer/typed-number";
+import { withChoiceIds } from "../../../../../src/course/format/parse/choices";
 import { sourcesOf } from "../fakes";
 
 const given = async (fields: Record<string, unknown>, text: string) => {
@@ -89,4 +90,38 @@ test.each([
     ["an empty list", { all: [] }],
 ])("%s is a mistake", (_, fields) => {
     expect(v.safeParse(answer.schema, { question: "q", ...fields }).success).toBe(false);
+});
+
+describe("an answer as people type it in their language", () => {
+    test.each([
+        [{ number: 80 }, "８０"],
+        [{ number: 0.5 }, "0,5"],
+        [{ number: 0.5 }, "０。５"],
+        [{ number: 1.5, units: "MB" }, "１，５　ＭＢ"],
+        [{ number: 1000 }, "1,000"],
+        [{ accept: "anfitrión" }, "anfitrion"],
+        [{ accept: "anfitrión" }, "anfitrio\u0301n"],
+        [{ accept: "nginx" }, "ｎｇｉｎｘ。"],
+        [{ matches: "^(el )?anfitrión$" }, "el anfitrion"],
+        [{ matches: "^80$" }, "８０"],
+    ])("%j takes %s", async (fields, text) => {
+        expect(await given(fields, text)).toBe("pass");
+    });
+
+    test.each([
+        [{ number: 22 }, "2²"],
+        [{ accept: "мой" }, "мои"],
+        [{ matches: "^[à-ÿ]$" }, "b"],
+    ])("%j does not take %s", async (fields, text) => {
+        expect(await given(fields, text)).not.toBe("pass");
+    });
+
+    test("choices that differ only in an accent stay apart", async () => {
+        const question = { id: "q", ask: "¿Cuál?", choices: ["esta", "está"] };
+        const [check] = withChoiceIds([{ kind: "answer", spec: { question: "q", accept: ["está"] } }], [question]);
+        const judged = await Promise.all(
+            question.choices.map(choice => judgeAnswer(check!.spec as AnswerSpec, choice)),
+        );
+        expect(judged.map(({ status }) => status)).toEqual(["fail", "pass"]);
+    });
 });

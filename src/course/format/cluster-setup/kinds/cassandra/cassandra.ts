@@ -1,4 +1,5 @@
 /** A ring of three, as containers of the VM's engine. */
+import { msg } from "../../../../../shared/i18n/message";
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import type { ClusterDefinition } from "../../definition";
 import { filesIn } from "../../scripts";
@@ -23,8 +24,8 @@ export const cassandraCluster = {
     title: "Cassandra",
     flag: "true: a ring of three Cassandra nodes runs in the VM, which gets 1024 MB.",
     playground: {
-        title: "Cassandra playground",
-        summary: "A ring of cassandra1, cassandra2 and cassandra3, with cqlsh and nodetool.",
+        title: msg("Cassandra playground").id,
+        summary: msg("A ring of cassandra1, cassandra2 and cassandra3, with cqlsh and nodetool.").id,
     },
     setup: () => ({
         scene: {

@@ -1,4 +1,5 @@
 /** A NameNode and three DataNodes. */
+import { msg } from "../../../../../shared/i18n/message";
 import type { ClusterDefinition } from "../../definition";
 import { composeScene, HADOOP_IMAGE } from "./compose-cluster";
 import { hdfs } from "./roles";
@@ -6,7 +7,10 @@ import { hdfs } from "./roles";
 export const hdfsCluster = {
     title: "HDFS",
     flag: "true: a NameNode and three DataNodes run in the VM, which gets 1024 MB.",
-    playground: { title: "HDFS playground", summary: "A NameNode and three DataNodes, with the command hdfs." },
+    playground: {
+        title: msg("HDFS playground").id,
+        summary: msg("A NameNode and three DataNodes, with the command hdfs.").id,
+    },
     setup: () => ({
         scene: composeScene({ project: "hdfs", dataNodes: ["datanode1", "datanode2", "datanode3"], waits: 7 }),
         images: [HADOOP_IMAGE],

@@ -1,4 +1,5 @@
 /** Three brokers and a client, as containers of the VM's engine. */
+import { msg } from "../../../../../shared/i18n/message";
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import type { ClusterDefinition } from "../../definition";
 import { commandsOf, filesIn } from "../../scripts";
@@ -28,8 +29,8 @@ export const kafkaCluster = {
     title: "Kafka",
     flag: "true: three Kafka brokers run in the VM, which gets 1024 MB.",
     playground: {
-        title: "Kafka playground",
-        summary: "The brokers kafka1, kafka2 and kafka3, with kcat and Kafka's own tools.",
+        title: msg("Kafka playground").id,
+        summary: msg("The brokers kafka1, kafka2 and kafka3, with kcat and Kafka's own tools.").id,
     },
     setup: () => ({
         scene: {

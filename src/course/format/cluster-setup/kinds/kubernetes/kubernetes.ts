@@ -1,4 +1,5 @@
 /** Kubernetes with one node, as processes of the VM. Its install.sh comes with its image. */
+import { msg } from "../../../../../shared/i18n/message";
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import type { ClusterDefinition } from "../../definition";
 import { filesIn } from "../../scripts";
@@ -38,7 +39,10 @@ const healthCheck = [
 export const kubernetesCluster = {
     title: "Kubernetes",
     flag: "true: a Kubernetes cluster of one node runs in the VM, which gets 1024 MB.",
-    playground: { title: "Kubernetes playground", summary: "A Kubernetes cluster of one node, with kubectl." },
+    playground: {
+        title: msg("Kubernetes playground").id,
+        summary: msg("A Kubernetes cluster of one node, with kubectl.").id,
+    },
     setup: () => ({
         scene: {
             files: filesIn("/usr/local/lib", { "unpack-kubernetes": unpack }, { IMAGE, ETCD_IMAGE }),

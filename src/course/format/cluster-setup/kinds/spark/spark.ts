@@ -1,4 +1,5 @@
 /** A master, two workers, HDFS, and a notebook whose kernel is their driver. */
+import { msg } from "../../../../../shared/i18n/message";
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import { shellWord } from "../../../../../shared/text/shell-word";
 import type { ClusterDefinition } from "../../definition";
@@ -53,8 +54,8 @@ export const sparkCluster = {
     title: "Spark",
     flag: "true: Spark with two workers, HDFS and JupyterLab run in the VM, which gets 1536 MB.",
     playground: {
-        title: "Spark playground",
-        summary: "A Spark master, two workers and HDFS, with JupyterLab on port 8888.",
+        title: msg("Spark playground").id,
+        summary: msg("A Spark master, two workers and HDFS, with JupyterLab on port 8888.").id,
     },
     setup: () => ({
         scene: composeScene({ project: "spark", dataNodes: ["datanode1"], services, rest, waits: 14 }),

@@ -1,4 +1,5 @@
 /** Docker hosts, which form a swarm if some are managers. */
+import { msg } from "../../../../../shared/i18n/message";
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import { HOST_LABEL, HOST_NETWORK, runFolderOf } from "../../../../../shared/domain/hosts";
 import { shellWord } from "../../../../../shared/text/shell-word";
@@ -26,8 +27,8 @@ const VALUES = {
 export const swarmCluster = {
     title: "A swarm",
     playground: {
-        title: "Swarm playground",
-        summary: "Three Docker hosts in a swarm, with node1 as its manager.",
+        title: msg("Swarm playground").id,
+        summary: msg("Three Docker hosts in a swarm, with node1 as its manager.").id,
         cluster: { hosts: 3, managers: 1 },
     },
     setup: ({ hosts, managers = 0 }, images) => {
