@@ -1,13 +1,17 @@
 /** What lessons, above all those with a cluster, ask of the student's device. */
 import type { ClusterKind } from "../../../shared/domain/cluster-kinds";
 import { t } from "../../../shared/i18n/translate";
+import { msg, type Message } from "../../../shared/i18n/message";
 import { CLUSTERS } from "../../../course/format/cluster-setup/registry";
 import { USUAL_MEMORY } from "../../../course/format/schema/schema";
+
+/** The other titles are names of products. */
+const TITLES: Partial<Record<ClusterKind, Message>> = { hosts: msg("Several Docker hosts"), swarm: msg("A swarm") };
 
 /** `memory`: of the VM, in MB. */
 export const clusterWords = (kind: ClusterKind, memory: number): string =>
     t("{cluster} in a VM with {memory} MB of memory. The first start downloads about {download} MB.", {
-        cluster: CLUSTERS[kind].title,
+        cluster: TITLES[kind] ?? CLUSTERS[kind].title,
         memory,
         download: CLUSTERS[kind].downloadMegabytes,
     });
