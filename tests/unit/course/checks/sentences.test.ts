@@ -6,6 +6,8 @@ import { expect, test } from "vitest";
 import { comparable, comparison } from "../../../../src/course/checks/comparison";
 import { hindrances } from "../../../../src/course/checks/explain/blocker";
 import { checkKinds } from "../../../../src/course/checks/registry";
+import { storedText } from "../../../../src/shared/i18n/stored-text";
+import { inEnglish } from "../../../../src/shared/i18n/translate";
 import { historyCases, linkCases } from "./cases/cluster-cases";
 import { composeFailing } from "./cases/compose-cases";
 import { check } from "./fakes";
@@ -54,8 +56,13 @@ test("each state gives its own cause, and a whole sentence without a regular exp
             expect(words).not.toBe("");
             expect(words).not.toMatch(/undefined|null|NaN|\[object|\\[sbdw.]| {2}/);
         }
+        // a student reads the same words, also after the browser has stored them
+        for (const field of ["message", "expected", "found"] as const) {
+            const text = result.texts?.[field];
+            expect(storedText(text, result[field]), `${code} ${field}`).toBe(text);
+        }
         const compared = comparison(result);
-        const line = `- ${message}${compared ? `\n  - Expected: ${compared.expected}\n  - Found: ${compared.found}` : ""}`;
+        const line = `- ${message}${compared ? `\n  - Expected: ${inEnglish(compared.expected)}\n  - Found: ${inEnglish(compared.found)}` : ""}`;
         told.set(code, [...new Set([...(told.get(code) ?? []), line])]);
     }
     const table = [...told].map(([code, lines]) => `## ${code}\n\n${meanings[code]}\n\n${lines.join("\n")}\n`);

@@ -6,6 +6,7 @@ import { LESSON_SCENE, LessonScenes, sceneMark } from "../../../../src/course/ru
 import type { Lesson, Step } from "../../../../src/course/format/lesson";
 import type { Scene } from "../../../../src/course/format/setup";
 import { createMemoryStorage } from "../../../../src/shared/storage/memory";
+import { msg } from "../../../../src/shared/i18n/message";
 import { FakeGuestFiles } from "../workspace/fake-guest-files";
 import type { Setups } from "../../../../src/course/workspace/workspace";
 
@@ -278,6 +279,7 @@ describe("a scene that fails", () => {
                 act: { kind: "run", command: "pull" },
                 message: "The command exited with code 1.",
                 output: "pull said",
+                text: msg("The command exited with code {code}.", { code: 1 }),
                 hasExited: true,
             },
         });

@@ -1,5 +1,6 @@
 import * as v from "valibot";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { authored, msg, sentences } from "../../../../src/shared/i18n/message";
 import { progressSchema } from "../../../../src/classroom/api/work";
 import { isMisprediction } from "../../../../src/course/runner/answers/predictions";
 import type { LiveEngine } from "../../../../src/course/runner/runner";
@@ -180,7 +181,9 @@ describe("a prediction", () => {
         { prose, observe },
     );
     const ran = (engine: LiveEngine, command: string) => engine.commandEnded({ command, code: 0, at: 1, terminal: 1 });
-    const explained = { quiz: 'You predicted "wrong". See STATUS.' };
+    const explained = {
+        quiz: sentences(msg('You predicted "{answer}".', { answer: authored("wrong") }), authored("See STATUS.")),
+    };
 
     test("is free, and its first answer is stored", async () => {
         const graded = new GradedLesson([predicts], { scoring });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { DrydockError } from "../../../../src/shared/errors";
+import { msg, sentences } from "../../../../src/shared/i18n/message";
 import { setScene, type SceneGuest } from "../../../../src/course/runner/setup";
 import type { Scene } from "../../../../src/course/format/setup";
 
@@ -53,6 +54,7 @@ test("a failing command ends it, with what it printed", async () => {
     expect(await setScene(scene, place)).toEqual({
         act: { kind: "run", command: "docker pull busybox" },
         message: "The command exited with code 1.",
+        text: msg("The command exited with code {code}.", { code: 1 }),
         output: "first\nlast",
         hasExited: true,
     });
@@ -67,6 +69,7 @@ test("a file that cannot be written, and an agent that is gone, are failures wit
     expect(await setScene(scene, full)).toEqual({
         act: { kind: "file", path: "app.py" },
         message: "No room. Remove a file.",
+        text: sentences("No room.", "Remove a file."),
         output: "",
     });
 });

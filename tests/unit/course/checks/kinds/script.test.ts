@@ -1,6 +1,7 @@
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { DrydockError } from "../../../../../src/shared/errors";
+import { authored, msg } from "../../../../../src/shared/i18n/message";
 import { runChecks, stepLimit } from "../../../../../src/course/checks/runner/run";
 import { script } from "../../../../../src/course/checks/kinds/script/script";
 import { sourcesOf, type World } from "../fakes";
@@ -19,7 +20,11 @@ const ends = (code: number, stdout = "", stderr = ""): World => ({
 test("runs with sh in the machine, or in the container that has the name", async () => {
     const ran: string[][] = [];
     const world: World = { containers: [{ name: "web" }], exec: argv => (ran.push(argv), {}) };
-    expect(await look(world)).toEqual({ status: "pass", message: `Found: ${name}.` });
+    expect(await look(world)).toEqual({
+        status: "pass",
+        message: `Found: ${name}.`,
+        texts: { message: msg("Found: {wanted}.", { wanted: authored(name) }) },
+    });
     await look(world, { in: "web" });
     expect(ran).toEqual([
         ["sh", "-c", "test -f dump.sql"],
