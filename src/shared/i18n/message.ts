@@ -1,6 +1,6 @@
 /**
  * Text that is translated when it is shown, not where it is written. It is plain JSON, so it can be stored and sent
- * between threads. docs/internals/source.md has the rules for writing it.
+ * between threads. docs/reference/translations.md has the rules for writing it.
  */
 
 /** A string is shown as it is: a name, a path, a program's output. */

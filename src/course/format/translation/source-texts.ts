@@ -44,7 +44,6 @@ const OUTLINE: Record<string, Pattern[]> = {
 const CHECKS: Record<string, Pattern[]> = {
     "goal, after “Goal:”": [["*", "goal"]],
     question: [
-        ["*", "questions", "*"],
         ["*", "questions", "*", "ask"],
         ["*", "questions", "*", "review", "ask"],
     ],

@@ -47,7 +47,7 @@ echo Ports
 const CHECKS = `publish:
   goal: answer both questions
   questions:
-    who: Who listens?
+    who: { ask: Who listens? }
     side: { ask: Which side?, choices: [the left one, the right one] }
   expect:
     - answer: { question: who, accept: host }
@@ -107,6 +107,10 @@ const problems = (files: Map<string, FileContent>) =>
     lintCourse(files, checkKinds, []).problems.filter(({ code }) => code.includes("translat"));
 
 describe("a translated lesson", () => {
+    test("has no problems", () => {
+        expect(lintCourse(course(), checkKinds, []).problems).toEqual([]);
+    });
+
     test("has other words, and the source's ids, commands and checks", () => {
         const { source, shown, variables, printed } = published(course());
         const [step] = shown.steps;
@@ -124,7 +128,6 @@ describe("a translated lesson", () => {
         expect(labels![choices.indexOf("the left one")]).toBe("el izquierdo");
         expect(printed("It answered with 502 today.")).toBe("Hoy respondió con 502.");
         expect(printed("Networks")).toBe("Redes");
-        expect(problems(course())).toEqual([]);
     });
 
     test("is in files of its own, so that a reader of the source loads none of it", () => {
