@@ -3,7 +3,8 @@ import { openGuest, type Guest } from "../../../machine/guest/guest";
 import type { Machine } from "../../../machine/machine";
 import { abortable, limited } from "../../../shared/async/abort";
 import { secureContext } from "../../../shared/browser/secure-context";
-import { DrydockError } from "../../../shared/errors";
+import { DrydockError, textWithAdviceOf } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { deviceMemory } from "../../ui/course-pages/cluster-words";
 import type { Device, Speed } from "../../ui/device-check/device";
 
@@ -36,7 +37,7 @@ export async function inspectDevice(sizes: readonly number[], notice: DrydockErr
     return {
         memory: deviceMemory(),
         refused: sizes.filter(size => size > largest),
-        storageProblem: notice && `${notice.message} ${notice.advice}`,
+        storageProblem: notice && textWithAdviceOf(notice),
         freeStorage: quota === undefined ? undefined : Math.max(0, quota - usage),
     };
 }
@@ -73,13 +74,20 @@ export async function measureSpeed(machine: Machine, cancel: AbortSignal, onStar
 async function timeCommand({ agent }: Guest, signal: AbortSignal): Promise<number> {
     const began = performance.now();
     const { code, stderr } = await agent.exec(["docker", "ps"], { signal });
-    if (code !== 0) throw new DrydockError("device.command-failed", `Docker failed: ${stderr.trim()}`, "Check again.");
+    if (code !== 0)
+        throw new DrydockError(
+            "device.command-failed",
+            msg("Docker failed: {output}", { output: stderr.trim() }),
+            msg("Check again."),
+        );
     return performance.now() - began;
 }
 
 const late = (): DrydockError =>
     new DrydockError(
         "device.too-slow",
-        `The check did not finish within ${LIMIT / 60_000} minutes.`,
-        "Close other tabs and programs, or use a faster connection, then check again.",
+        msg("The check did not finish within {minutes, plural, one {# minute} other {# minutes}}.", {
+            minutes: LIMIT / 60_000,
+        }),
+        msg("Close other tabs and programs, or use a faster connection, then check again."),
     );

@@ -2,38 +2,36 @@
     import Check from "@lucide/svelte/icons/check";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import { onMount } from "svelte";
-    import { DrydockError, messageOf } from "../../../shared/errors";
-    import { sentences } from "../../../shared/i18n/message";
-    import { translate } from "../../../shared/i18n/translate";
-    import { plural } from "../common/format";
+    import { textWithAdviceOf } from "../../../shared/errors";
+    import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import type { CourseListState } from "../course-pages/course-list";
     import { lessonsOf } from "../course-pages/way";
     import Problem from "../forms/Problem.svelte";
     import { addressOf } from "../routes/address";
-    import { getDeviceProbe } from "./device";
+    import { getDeviceProbe, type Device, type Speed } from "./device";
     import DeviceReport from "./DeviceReport.svelte";
-    import { linesOf, memoryOf, verdictOn, type Verdict } from "./verdict";
+    import { linesOf, memoryOf, verdictOn } from "./verdict";
 
     let { listed }: { listed: CourseListState } = $props();
     const probe = getDeviceProbe();
     let heading: HTMLElement;
     let running = $state.raw<AbortController>();
-    let progress = $state("");
-    let verdict = $state.raw<Verdict>();
+    let progress = $state.raw<Translatable>("");
+    let found = $state.raw<{ device: Device; speed: Speed | Translatable }>();
+    const lessons = $derived(listed.courses.flatMap(lessonsOf));
+    const verdict = $derived(found && verdictOn(found.device, found.speed, lessons));
 
     async function check(): Promise<void> {
         running = new AbortController();
         const { signal } = running;
-        verdict = undefined;
-        progress = "Loading and starting a VM…";
-        const lessons = listed.courses.flatMap(lessonsOf);
+        found = undefined;
+        progress = msg("Loading and starting a VM…");
         const speed = await probe
-            .measure(signal, () => (progress = "Measuring its speed…"))
-            .catch((thrown: unknown) =>
-                thrown instanceof DrydockError ? `${thrown.message} ${thrown.advice}` : messageOf(thrown),
-            );
-        if (signal.aborted) progress = "The check was cancelled.";
-        else verdict = verdictOn(await probe.inspect([...new Set(lessons.map(memoryOf))]), speed, lessons);
+            .measure(signal, () => (progress = msg("Measuring its speed…")))
+            .catch(textWithAdviceOf);
+        if (signal.aborted) progress = msg("The check was cancelled.");
+        else found = { device: await probe.inspect([...new Set(lessons.map(memoryOf))]), speed };
         running = undefined;
     }
     onMount(() => {
@@ -43,36 +41,42 @@
 </script>
 
 <div class="check">
-    <h1 tabindex="-1" bind:this={heading}>Check your device</h1>
+    <h1 tabindex="-1" bind:this={heading}>{t("Check your device")}</h1>
     <p>
-        Lessons run in a virtual machine (VM) inside this tab. The check starts one, measures its speed, and tells you
-        which lessons fit. It usually takes less than a minute; keep this tab in front.
+        {t(
+            "Lessons run in a virtual machine (VM) inside this tab. The check starts one, measures its speed, and tells you which lessons fit. It usually takes less than a minute; keep this tab in front.",
+        )}
     </p>
     {#each listed.troubles as { message, advice }, index (index)}<Problem
             text={translate(sentences(message, advice))}
         />{/each}
     <button class="button primary" disabled={listed.loading} onclick={() => (running ? running.abort() : check())}>
-        {running ? "Cancel" : verdict ? "Check again" : "Start the check"}
+        {running ? t("Cancel") : verdict ? t("Check again") : t("Start the check")}
     </button>
     <div role="status">
-        {#if verdict}<h2>{verdict.headline}</h2>{:else}{progress}{/if}
+        {#if verdict}<h2>{translate(verdict.headline)}</h2>{:else}{translate(progress)}{/if}
     </div>
     {#if verdict}
         <dl>
-            {#each verdict.findings as { subject, text, isProblem } (subject)}
+            {#each verdict.findings as { subject, text, isProblem } (subject.id)}
                 {@const Icon = isProblem ? TriangleAlert : Check}
                 <div>
                     <dt>
                         <Icon size={16} color="var(--{isProblem ? 'warn' : 'pass'})" aria-hidden="true" />
-                        {subject}{#if isProblem}<span class="visually-hidden">(problem)</span>{/if}
+                        {translate(subject)}{#if isProblem}<span class="visually-hidden">{t("(problem)")}</span>{/if}
                     </dt>
-                    <dd>{text}</dd>
+                    <dd>{translate(text)}</dd>
                 </div>
             {/each}
         </dl>
         {#each verdict.groups as { fit, title, lessons } (fit)}
             <details>
-                <summary>{title}: {plural(lessons.length, "lesson")}</summary>
+                <summary
+                    >{t("{group}: {count, plural, one {# lesson} other {# lessons}}", {
+                        group: title,
+                        count: lessons.length,
+                    })}</summary
+                >
                 <ul>
                     {#each lessons as lesson (lesson.id)}<li>
                             <a href={addressOf(lesson.id)}>{lesson.title}</a>
@@ -81,7 +85,9 @@
             </details>
         {/each}
         {#if probe.hasSandboxes}
-            <p>This site can also run lessons on its server, where your device's speed and memory matter little.</p>
+            <p>
+                {t("This site can also run lessons on its server, where your device's speed and memory matter little.")}
+            </p>
         {/if}
         <DeviceReport lines={linesOf(verdict)} />
     {/if}
@@ -122,7 +128,7 @@
         display: flex;
         align-items: center;
         gap: 8px;
-        width: 9em;
+        min-width: 11em;
         font-weight: 600;
     }
     dd {

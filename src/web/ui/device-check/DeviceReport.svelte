@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import { copyText } from "../common/clipboard";
     import { saveFile } from "../common/save-file";
     import Problem from "../forms/Problem.svelte";
@@ -26,15 +27,17 @@
 </script>
 
 <section aria-labelledby="device-report">
-    <h2 id="device-report">Report for your instructor</h2>
-    <p>Drydock does not send this report anywhere. If you need help, paste it into a message or attach the file.</p>
-    <pre>{text}</pre>
+    <h2 id="device-report">{t("Report for your instructor")}</h2>
+    <p>
+        {t("Drydock does not send this report anywhere. If you need help, paste it into a message or attach the file.")}
+    </p>
+    <pre lang="en">{text}</pre>
     <div>
-        <button class="button" onclick={() => copying.run(copy)}>Copy the report</button>
+        <button class="button" onclick={() => copying.run(copy)}>{t("Copy the report")}</button>
         <button class="button" onclick={() => saveFile("drydock-device-check.txt", text, "text/plain")}>
-            Download the report
+            {t("Download the report")}
         </button>
-        <span role="status">{isCopied ? "Copied" : ""}</span>
+        <span role="status">{isCopied ? t("Copied") : ""}</span>
     </div>
     <Problem text={copying.problem} />
 </section>

@@ -1,4 +1,5 @@
 /** What the device check finds out, and how its page asks for it. */
+import type { Translatable } from "../../../shared/i18n/message";
 import { getContext } from "svelte";
 
 export interface Device {
@@ -7,7 +8,7 @@ export interface Device {
     /** Sizes of VM, in MB, whose memory the browser refused to allocate. */
     refused: readonly number[];
     /** Why work is not saved. */
-    storageProblem: string | undefined;
+    storageProblem: Translatable | undefined;
     /** Bytes that the site may still store; undefined if the browser does not say. */
     freeStorage: number | undefined;
 }

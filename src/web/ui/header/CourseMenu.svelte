@@ -9,13 +9,14 @@
     import Search from "@lucide/svelte/icons/search";
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import Wrench from "@lucide/svelte/icons/wrench";
+    import { t } from "../../../shared/i18n/translate";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
     import { publishedPlaygrounds } from "../../../course/format/playground/playground";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { getWorkbench } from "../context";
 
     const workbench = getWorkbench();
-    const clusterPlaygrounds = publishedPlaygrounds(workbench.startPage?.list.playgrounds);
+    const clusterPlaygrounds = $derived(publishedPlaygrounds(workbench.startPage?.list.playgrounds));
     const current = $derived(workbench.lesson.lesson);
     const part = $derived(workbench.part?.title);
 
@@ -36,7 +37,9 @@
 >
     <DropdownMenu.Trigger
         class="course-trigger"
-        aria-label="Lessons: {part === undefined ? '' : `${part} / `}{current.title}"
+        aria-label={t("Lessons: {lesson}", {
+            lesson: part === undefined ? current.title : `${part} / ${current.title}`,
+        })}
     >
         {#if part !== undefined}<span class="part">{part}</span><span class="slash" aria-hidden="true">/</span>{/if}
         <span class="title">{current.title}</span>
@@ -71,21 +74,25 @@
                                     {lesson.title}{#if lesson.challenge}{" "}<ChallengeTag />{/if}{#if done}<span
                                             class="visually-hidden"
                                         >
-                                            (done)</span
-                                        >{/if}{#if here}<span class="visually-hidden"> (this lesson)</span>{/if}
-                                    {#if isCurrent}<small>{lesson.minutes} min · {lesson.summary}</small>{/if}
+                                            {t("(done)")}</span
+                                        >{/if}{#if here}<span class="visually-hidden"> {t("(this lesson)")}</span>{/if}
+                                    {#if isCurrent}<small
+                                            >{t("{minutes} min", { minutes: lesson.minutes })} · {lesson.summary}</small
+                                        >{/if}
                                 </span>
                             </DropdownMenu.Item>
                         {/each}
                     </DropdownMenu.Group>
                 {:else}
-                    <DropdownMenu.Item class="menu-item" disabled>Loading the lessons…</DropdownMenu.Item>
+                    <DropdownMenu.Item class="menu-item" disabled>{t("Loading the lessons…")}</DropdownMenu.Item>
                 {/each}
             </div>
             <DropdownMenu.Separator class="menu-line" />
             {#if current.id !== PLAYGROUND}
                 <DropdownMenu.Item class="menu-item" onSelect={() => workbench.openLesson(PLAYGROUND)}>
-                    <SquareTerminal size={15} /><span>Playground<small>Experiment on your own</small></span>
+                    <SquareTerminal size={15} /><span
+                        >{t("Playground")}<small>{t("Experiment on your own")}</small></span
+                    >
                 </DropdownMenu.Item>
             {/if}
             <!-- only from a playground: in a lesson, the menu's room belongs to the lessons -->
@@ -101,18 +108,18 @@
                     class="menu-item"
                     onSelect={() => setTimeout(() => workbench.startPage && (workbench.startPage.search.shown = true))}
                 >
-                    <Search size={15} /><span>Search the lessons</span>
+                    <Search size={15} /><span>{t("Search the lessons")}</span>
                 </DropdownMenu.Item>
                 {#if workbench.course?.drills}
                     <DropdownMenu.Item class="menu-item" onSelect={() => workbench.startPage?.open("practice")}>
-                        <Wrench size={15} /><span>Practice</span>
+                        <Wrench size={15} /><span>{t("Practice", undefined, "page")}</span>
                     </DropdownMenu.Item>
                 {/if}
                 <DropdownMenu.Item class="menu-item" onSelect={() => workbench.startPage?.open("course")}>
-                    <Route size={15} /><span>This course and your progress</span>
+                    <Route size={15} /><span>{t("This course and your progress")}</span>
                 </DropdownMenu.Item>
                 <DropdownMenu.Item class="menu-item" onSelect={() => workbench.startPage?.open("start")}>
-                    <LayoutList size={15} /><span>All courses</span>
+                    <LayoutList size={15} /><span>{t("All courses")}</span>
                 </DropdownMenu.Item>
             {/if}
         </DropdownMenu.Content>

@@ -1,11 +1,13 @@
 <script lang="ts">
     import Search from "@lucide/svelte/icons/search";
     import Share from "@lucide/svelte/icons/share-2";
+    import { t } from "../../../shared/i18n/translate";
     import { getClassSlots } from "../class/slots";
     import { oneByOne } from "../common/one-by-one.svelte";
     import { getWorkbench } from "../context";
     import TimeLeft from "../lesson/timer/TimeLeft.svelte";
     import OfflineButton from "../offline/OfflineButton.svelte";
+    import LanguageButton from "../translation/LanguageButton.svelte";
     import CourseMenu from "./CourseMenu.svelte";
     import HelpButton from "./HelpButton.svelte";
     import Mark from "./Mark.svelte";
@@ -24,7 +26,7 @@
 
 <header class="header">
     {#if startPage}
-        <a class="brand" href="#/" aria-label="Drydock: all courses">{@render brand()}</a>
+        <a class="brand" href="#/" aria-label={t("Drydock: all courses")}>{@render brand()}</a>
     {:else}
         <span class="brand">{@render brand()}</span>
     {/if}
@@ -37,16 +39,16 @@
         {#if startPage && !workbench.panes.narrow}
             <button
                 class="icon-button"
-                aria-label="Search the lessons"
-                title="Search the lessons (/)"
+                aria-label={t("Search the lessons")}
+                title={t("Search the lessons (/)")}
                 onclick={() => (startPage.search.shown = true)}><Search size={17} /></button
             >
         {/if}
         {#if workbench.canShare && !workbench.panes.narrow}
             <button
                 class="icon-button"
-                aria-label="Share"
-                title="Share a link"
+                aria-label={t("Share")}
+                title={t("Share a link")}
                 onclick={() => (workbench.shareShown = true)}><Share size={17} /></button
             >
         {/if}
@@ -55,6 +57,7 @@
             <OfflineButton />
             <SideButton />
         {/if}
+        <LanguageButton />
         <ThemeButton {settings} />
         <HelpButton />
     </div>

@@ -1,7 +1,8 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import { siteUrl } from "../../../shared/browser/site";
-    import { translate } from "../../../shared/i18n/translate";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
     import { NOTICES_FILE } from "../../offline/paths";
     import { getClassSlots } from "../class/slots";
     import AccessibilityOptions from "../accessibility/AccessibilityOptions.svelte";
@@ -9,49 +10,84 @@
     import ManualLinks from "../common/ManualLinks.svelte";
     import { getWorkbench } from "../context";
     import { shortcuts } from "../keyboard/shortcuts";
+    import Rich from "../translation/Rich.svelte";
 
     const workbench = getWorkbench();
     const inClass = getClassSlots();
+    const where = $derived.by((): Translatable => {
+        const isMember = inClass?.name !== undefined;
+        const saved = msg("Your files and progress are saved in this browser.");
+        if (workbench.machine.placement?.onServer)
+            return sentences(
+                msg(
+                    "Your commands and files go to a sandbox on the server: Linux with a real Docker engine, and no network of its own.",
+                ),
+                isMember ? msg("Your files and progress are saved in this browser and on the class server.") : saved,
+                msg("Containers and images last through a reload, until the sandbox reaches a time limit."),
+            );
+        if (workbench.machine.native)
+            return sentences(
+                msg(
+                    "The Docker engine runs as root on the server's kernel, without the emulator. Open only courses that you trust.",
+                ),
+                saved,
+                msg("Containers and images last through a reload, until you close this tab or stop the server."),
+            );
+        return sentences(
+            msg("A whole computer runs in this page: Linux with a real Docker engine, on your own CPU."),
+            isMember
+                ? msg("Your work is sent to the class server.")
+                : msg("Nothing leaves the page unless you switch on the internet."),
+            saved,
+            msg("Containers and images are saved in checkpoints."),
+        );
+    });
 </script>
 
 <Dialog.Root bind:open={workbench.helpShown}>
-    <DialogFrame title="Help" width={760}>
+    <DialogFrame title={t("Help")} width={760}>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
-        <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
-            <Dialog.Description>
-                {#if workbench.machine.placement?.onServer}
-                    Your commands and files go to a sandbox on the server: Linux with a real Docker engine, and no
-                    network of its own. Your files and progress are saved in this browser{inClass?.name === undefined
-                        ? ""
-                        : " and on the class server"}. Containers and images last through a reload, until the sandbox
-                    reaches a time limit.
-                {:else if workbench.machine.native}
-                    The Docker engine runs as root on the server's kernel, without the emulator. Open only courses that
-                    you trust. Your files and progress are saved in this browser. Containers and images last through a
-                    reload, until you close this tab or stop the server.
-                {:else}
-                    A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. {#if inClass?.name === undefined}Nothing
-                        leaves the page unless you switch on the internet.{:else}Your work is sent to the class server.{/if}
-                    Your files and progress are saved in this browser. Containers and images are saved in checkpoints.
-                {/if}
-                {#if workbench.machine.placement}The status line shows where the machine runs; click there to switch.{/if}
-            </Dialog.Description>
+        <div class="dialog-body" tabindex="0" role="group" aria-label={t("Help")}>
+            <Dialog.Description
+                >{translate(
+                    sentences(
+                        where,
+                        workbench.machine.placement &&
+                            msg("The status line shows where the machine runs; click there to switch."),
+                    ),
+                )}</Dialog.Description
+            >
             <p class="more">
-                Container images and packages come from mirrors {workbench.machine.native
-                    ? "on the server"
-                    : "inside the page"}, so they work without the internet. The Network tab beside the preview shows
-                the machine's requests and what served them.
+                {translate(
+                    sentences(
+                        workbench.machine.native
+                            ? msg(
+                                  "Container images and packages come from mirrors on the server, so they work without the internet.",
+                              )
+                            : msg(
+                                  "Container images and packages come from mirrors inside the page, so they work without the internet.",
+                              ),
+                        msg("The Network tab beside the preview shows the machine's requests and what served them."),
+                    ),
+                )}
             </p>
             <ManualLinks />
             <!-- The notices are generated from the built page, so the development server has none. -->
             {#if !import.meta.env.DEV}
                 <p class="more">
-                    The page and the VM contain other people's software: see the
-                    <a href={siteUrl(NOTICES_FILE).href} target="_blank" rel="noopener">licence notices</a>.
+                    <Rich
+                        text={msg(
+                            "The page and the VM contain other people's software: see the <link>licence notices</link>.",
+                        )}
+                    >
+                        {#snippet link(text: string)}<a href={siteUrl(NOTICES_FILE).href} target="_blank" rel="noopener"
+                                >{text}</a
+                            >{/snippet}
+                    </Rich>
                 </p>
             {/if}
             <section class="options">
-                <h3>Accessibility</h3>
+                <h3>{t("Accessibility")}</h3>
                 <AccessibilityOptions />
             </section>
             <div class="groups">

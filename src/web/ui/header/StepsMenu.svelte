@@ -4,6 +4,7 @@
     import Download from "@lucide/svelte/icons/download";
     import FileText from "@lucide/svelte/icons/file-text";
     import Printer from "@lucide/svelte/icons/printer";
+    import { t } from "../../../shared/i18n/translate";
     import { isExamLesson } from "../../../course/format/lesson-address";
     import { getWorkbench } from "../context";
     import { HandInView, lessonSubject } from "../hand-in/hand-in-view.svelte";
@@ -24,9 +25,15 @@
 <DropdownMenu.Root>
     <DropdownMenu.Trigger
         class="steps-trigger"
-        aria-label="Step {view.currentIndex + 1} of {steps.length}, {view.passed} passed: all steps"
+        aria-label={t("Step {number} of {count}, {passed} passed: all steps", {
+            number: view.currentIndex + 1,
+            count: steps.length,
+            passed: view.passed,
+        })}
     >
-        <span class="count">Step {view.currentIndex + 1} of {steps.length}</span>
+        <span class="count"
+            >{t("Step {number} of {count}", { number: view.currentIndex + 1, count: steps.length })}</span
+        >
         <span class="segments" aria-hidden="true">
             {#each steps as step (step.id)}
                 <span class={markOf(view.step(step.id))} class:current={view.current?.id === step.id}></span>
@@ -47,7 +54,7 @@
             }}
         >
             <DropdownMenu.Group>
-                <DropdownMenu.GroupHeading class="menu-title">Steps of this lesson</DropdownMenu.GroupHeading>
+                <DropdownMenu.GroupHeading class="menu-title">{t("Steps of this lesson")}</DropdownMenu.GroupHeading>
                 {#each steps as step, index (step.id)}
                     {@const current = view.current?.id === step.id}
                     <DropdownMenu.Item
@@ -73,7 +80,7 @@
                 }}
             >
                 <FileText size={18} /><span
-                    >Transcript<small>Your commands, answers and checks, ready to share</small></span
+                    >{t("Transcript")}<small>{t("Your commands, answers and checks, ready to share")}</small></span
                 >
             </DropdownMenu.Item>
             {#if handIn && !isExamLesson(view.lesson.id) && !view.lesson.drill}
@@ -84,12 +91,13 @@
                         void handIn.open(lessonSubject(view.lesson));
                     }}
                 >
-                    <Download size={18} /><span>Hand in<small>Save your work as a file for your instructor</small></span
+                    <Download size={18} /><span
+                        >{t("Hand in")}<small>{t("Save your work as a file for your instructor")}</small></span
                     >
                 </DropdownMenu.Item>
             {/if}
             <DropdownMenu.Item class="menu-item" onSelect={() => setTimeout(() => print())}>
-                <Printer size={18} /><span>Print the lesson<small>Its text and figures</small></span>
+                <Printer size={18} /><span>{t("Print the lesson")}<small>{t("Its text and figures")}</small></span>
             </DropdownMenu.Item>
         </DropdownMenu.Content>
     </DropdownMenu.Portal>

@@ -1,6 +1,7 @@
 <!-- The files in a link. Each text can be read before it is sent or opened. -->
 <script lang="ts">
     import { SvelteSet } from "svelte/reactivity";
+    import { t } from "../../../shared/i18n/translate";
     import { asText } from "../../../course/format/file-tree";
     import type { LinkFiles } from "../../../course/links/link-files";
     import { size } from "../common/format";
@@ -10,12 +11,12 @@
 </script>
 
 {#if files.length > 0}
-    <ul aria-label="Files in the link" translate="no">
+    <ul aria-label={t("Files in the link")} translate="no">
         {#each files as { path, bytes } (path)}
             <li>
                 <details ontoggle={() => unfolded.add(path)}>
                     <summary><bdi>{path}</bdi> <small>{size(bytes.byteLength)}</small></summary>
-                    {#if unfolded.has(path)}<pre>{asText(bytes) ?? "This is not a text file."}</pre>{/if}
+                    {#if unfolded.has(path)}<pre>{asText(bytes) ?? t("This is not a text file.")}</pre>{/if}
                 </details>
             </li>
         {/each}

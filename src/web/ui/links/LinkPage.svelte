@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import Mark from "../header/Mark.svelte";
     import { START_ADDRESS } from "../routes/address";
     import InsteadOfLesson from "../status/InsteadOfLesson.svelte";
@@ -10,16 +11,16 @@
     let { offer }: { offer: Promise<LinkOffer> } = $props();
 </script>
 
-<svelte:head><title>Open a link · Drydock</title></svelte:head>
+<svelte:head><title>{t("Open a link")} · Drydock</title></svelte:head>
 
 {#await offer then read}
     <main>
         <div><Mark size={36} /><LinkQuestion offer={read} /></div>
     </main>
 {:catch thrown}
-    <InsteadOfLesson title="This link cannot be opened">
+    <InsteadOfLesson title={t("This link cannot be opened")}>
         <p role="alert">{problemText(thrown)}</p>
-        <a href={pageAddress(START_ADDRESS)}>Go to the courses</a>
+        <a href={pageAddress(START_ADDRESS)}>{t("Go to the courses")}</a>
     </InsteadOfLesson>
 {/await}
 

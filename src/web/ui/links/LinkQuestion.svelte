@@ -1,22 +1,29 @@
 <!-- Says where a link comes from and what it will run. No button has the focus, so a stray Enter agrees to nothing. -->
 <script lang="ts">
     import { isAbort } from "../../../shared/errors";
-    import { plural } from "../common/format";
+    import { msg, sentences, type Message } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { clusterWords, memoryWarning } from "../course-pages/cluster-words";
     import { START_ADDRESS } from "../routes/address";
     import { addressInLink, pageAddress } from "./addresses";
     import FileList from "./FileList.svelte";
     import type { LinkOffer } from "./link-offer";
     import { playgroundTitle, problemText } from "./words";
+    import Rich from "../translation/Rich.svelte";
 
-    const SOURCES = { github: "a folder of a repository", zip: "a zip", course: "a course" };
+    const DOWNLOADS = {
+        github: (host: string): Message =>
+            msg("This link downloads a folder of a repository from <b>{host}</b>:", { host }),
+        zip: (host: string): Message => msg("This link downloads a zip from <b>{host}</b>:", { host }),
+        course: (host: string): Message => msg("This link downloads a course from <b>{host}</b>:", { host }),
+    };
 
     let { offer }: { offer: LinkOffer } = $props();
     const { from, command, cluster, earlier } = $derived(offer);
     const isCourse = $derived("url" in from && from.kind === "course");
     const action = $derived.by(() => {
-        if (earlier) return isCourse ? "Update the course" : "Open a new copy";
-        return "url" in from ? "Download and open" : "Open";
+        if (earlier) return isCourse ? t("Update the course") : t("Open a new copy");
+        return "url" in from ? t("Download and open") : t("Open", undefined, "button");
     });
     let run = $state(true);
     let opening = $state.raw<AbortController>();
@@ -38,44 +45,65 @@
 <!-- a page that Back takes from the browser's cache would not know of the copy that it has made -->
 <svelte:window onpageshow={event => event.persisted && location.reload()} />
 
-<h1>Open this {isCourse ? "course" : "workspace"}?</h1>
+<h1>{isCourse ? t("Open this course?") : t("Open this workspace?")}</h1>
 {#if "url" in from}
-    <p>This link downloads {SOURCES[from.kind]} from <b translate="no">{from.url.host}</b>:</p>
+    <p>
+        <Rich text={DOWNLOADS[from.kind](from.url.host)}
+            >{#snippet b(host: string)}<b translate="no">{host}</b>{/snippet}</Rich
+        >
+    </p>
     <code translate="no">{from.url.href}</code>
 {:else}
     <p>
-        This link holds {plural(from.files.length, "file")}. Anybody can make such a link, and it does not say who did.
+        {t(
+            "This link holds {count, plural, one {# file} other {# files}}. Anybody can make such a link, and it does not say who did.",
+            { count: from.files.length },
+        )}
     </p>
     <FileList files={from.files} />
 {/if}
 {#if cluster && offer.lacksCluster}
     <p class="warning">
-        This site has no {playgroundTitle(cluster)}, so the link opens without its cluster.
+        {t("This site has no {playground}, so the link opens without its cluster.", {
+            playground: playgroundTitle(cluster),
+        })}
     </p>
 {:else if cluster}
-    <p>It starts a cluster. {clusterWords(cluster, offer.memory)} {memoryWarning(offer.memory)}</p>
+    <p>
+        {translate(
+            sentences(msg("It starts a cluster."), clusterWords(cluster, offer.memory), memoryWarning(offer.memory)),
+        )}
+    </p>
 {/if}
 {#if command !== undefined}
-    <label><input type="checkbox" bind:checked={run} aria-describedby="command" />Run this command in the VM:</label>
+    <label
+        ><input type="checkbox" bind:checked={run} aria-describedby="command" />{t(
+            "Run this command in the VM:",
+        )}</label
+    >
     <code id="command" translate="no">{command}</code>
 {:else if isCourse}
-    <p>A lesson's setup and checks run in the VM when you open that lesson.</p>
+    <p>{t("A lesson's setup and checks run in the VM when you open that lesson.")}</p>
 {:else}
-    <p>It runs no command.</p>
+    <p>{t("It runs no command.")}</p>
 {/if}
 <p class="note">
-    It opens apart from your own work and your class, in a VM inside this tab.
-    {#if earlier}You have opened it before, and your changes are still here.{/if}
+    {translate(
+        sentences(
+            msg("It opens apart from your own work and your class, in a VM inside this tab."),
+            earlier && msg("You have opened it before, and your changes are still here."),
+        ),
+    )}
 </p>
 {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
 <div class="actions">
-    {#if earlier}<a class="button primary" href={addressInLink(earlier)}>Continue with your copy</a>{/if}
+    {#if earlier}<a class="button primary" href={addressInLink(earlier)}>{t("Continue with your copy")}</a>{/if}
     <button class="button" class:primary={!earlier} aria-disabled={opening !== undefined} onclick={open}
         >{action}</button
     >
-    <a class="button" href={pageAddress(START_ADDRESS)} onclick={() => opening?.abort()}>Cancel</a>
+    <a class="button" href={pageAddress(START_ADDRESS)} onclick={() => opening?.abort()}>{t("Cancel")}</a>
     <span role="status"
-        >{#if opening}{"url" in from ? "Downloading…" : "Opening…"}{/if}</span
+        >{#if opening}{"url" in from ? t("Downloading…") : t("Opening…")}{/if}</span
     >
 </div>
 

@@ -1,16 +1,23 @@
 <!-- Says that the page is in an opened link's profile, and leads back to the visitor's own. -->
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import { openedLinkId } from "../../../shared/browser/profile";
     import { openedLinks } from "../../../shared/storage/opened-links";
     import { START_ADDRESS } from "../routes/address";
     import { pageAddress } from "./addresses";
+    import Rich from "../translation/Rich.svelte";
 
     const title = openedLinks().find(({ id }) => id === openedLinkId())?.title;
 </script>
 
-<section aria-label="Opened link">
-    <p {title}><b>From a link,</b> apart from your own work and your class: <bdi translate="no">{title}</bdi></p>
-    <a href={pageAddress(START_ADDRESS)}>Back to your own work</a>
+<section aria-label={t("Opened link")}>
+    <p {title}>
+        <Rich text={msg("<b>From a link,</b> apart from your own work and your class: <name></name>")}
+            >{#snippet name()}<bdi translate="no">{title}</bdi>{/snippet}</Rich
+        >
+    </p>
+    <a href={pageAddress(START_ADDRESS)}>{t("Back to your own work")}</a>
 </section>
 
 <style>
@@ -27,9 +34,14 @@
     p {
         flex: 1 1 300px;
         min-width: 0;
+    }
+    bdi {
+        display: inline-block;
+        max-width: 100%;
         overflow: hidden;
         text-overflow: ellipsis;
         white-space: nowrap;
+        vertical-align: bottom;
     }
     a {
         color: var(--accent-strong);

@@ -1,13 +1,15 @@
 <!-- The start page's list of the links that this visitor has opened. -->
 <script lang="ts">
+    import { textWithAdviceOf } from "../../../shared/errors";
+    import type { Translatable } from "../../../shared/i18n/message";
+    import { locale, t, translate } from "../../../shared/i18n/translate";
     import { openedLinks, removeOpenedLink } from "../../../shared/storage/opened-links";
     import { addressInLink } from "./addresses";
-    import { problemText } from "./words";
 
     let links = $state.raw(openedLinks());
     /** Id of the link whose button was pressed once. */
     let doomed = $state<string>();
-    let problem = $state("");
+    let problem = $state.raw<Translatable>("");
     let heading: HTMLElement;
 
     async function remove(id: string): Promise<void> {
@@ -18,29 +20,28 @@
             links = openedLinks();
             heading.focus();
         } catch (thrown) {
-            problem = problemText(thrown);
+            problem = textWithAdviceOf(thrown);
         }
         doomed = undefined;
     }
 </script>
 
 <section aria-labelledby="opened-links">
-    <h2 id="opened-links" tabindex="-1" bind:this={heading}>Links that you opened</h2>
-    <p>Each has its own files, progress and checkpoints, which stay in this browser until you remove it.</p>
-    {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
+    <h2 id="opened-links" tabindex="-1" bind:this={heading}>{t("Links that you opened")}</h2>
+    <p>{t("Each has its own files, progress and checkpoints, which stay in this browser until you remove it.")}</p>
+    {#if problem}<p class="problem" role="alert">{translate(problem)}</p>{/if}
     <ul>
         {#each links as link (link.id)}
             <li>
                 <a id="link-{link.id}" href={addressInLink(link)} translate="no"><bdi>{link.title}</bdi></a>
-                <small>{new Date(link.at).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })}</small
-                >
+                <small>{new Date(link.at).toLocaleString(locale(), { dateStyle: "medium", timeStyle: "short" })}</small>
                 <button
                     class="button"
                     class:danger={doomed === link.id}
                     aria-describedby="link-{link.id}"
                     onclick={() => remove(link.id)}
                     onblur={() => (doomed = undefined)}
-                    >{doomed === link.id ? "Delete it with your changes" : "Remove"}</button
+                    >{doomed === link.id ? t("Delete it with your changes") : t("Remove")}</button
                 >
             </li>
         {/each}

@@ -3,6 +3,8 @@
     import { filesToShare, packFiles } from "../../../course/links/inline-files";
     import type { LinkFiles } from "../../../course/links/link-files";
     import { DrydockError } from "../../../shared/errors";
+    import { msg, sentences } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import DialogFrame from "../common/DialogFrame.svelte";
     import { getWorkbench } from "../context";
     import FileList from "./FileList.svelte";
@@ -54,26 +56,31 @@
 </script>
 
 <Dialog.Root bind:open={workbench.shareShown}>
-    <DialogFrame title="Share a link" width={600}>
+    <DialogFrame title={t("Share a link")} width={600}>
         <div class="dialog-body">
             <fieldset>
-                <legend class="visually-hidden">What the link opens</legend>
-                <label><input type="radio" bind:group={from} value="workspace" />This workspace</label>
-                <label><input type="radio" bind:group={from} value="address" />A repository, zip or course</label>
+                <legend class="visually-hidden">{t("What the link opens")}</legend>
+                <label><input type="radio" bind:group={from} value="workspace" />{t("This workspace")}</label>
+                <label><input type="radio" bind:group={from} value="address" />{t("A repository, zip or course")}</label
+                >
             </fieldset>
-            <Dialog.Description>
-                {#if from === "workspace"}
-                    The link holds these files as they are now, and opens them in a playground. Anybody who has it can
-                    read them, so look for passwords first. Containers, images and progress are not included.
-                {:else}
-                    The link downloads from this address when a visitor opens it. The source must be public. GitHub
-                    limits the requests from one network, so for a class use a zip on this site or on GitHub Pages.
-                {/if}
-                {#if cluster}Files open in the {playgroundTitle(cluster)}.{/if}
+            <Dialog.Description
+                >{translate(
+                    sentences(
+                        from === "workspace"
+                            ? msg(
+                                  "The link holds these files as they are now, and opens them in a playground. Anybody who has it can read them, so look for passwords first. Containers, images and progress are not included.",
+                              )
+                            : msg(
+                                  "The link downloads from this address when a visitor opens it. The source must be public. GitHub limits the requests from one network, so for a class use a zip on this site or on GitHub Pages.",
+                              ),
+                        cluster && msg("Files open in the {playground}.", { playground: playgroundTitle(cluster) }),
+                    ),
+                )}
             </Dialog.Description>
             {#if from === "address"}
                 <label class="text-field"
-                    >Address of a folder on GitHub, a zip or a .drydock file<input
+                    >{t("Address of a folder on GitHub, a zip or a .drydock file")}<input
                         bind:value={url}
                         inputmode="url"
                         autocapitalize="off"
@@ -82,14 +89,16 @@
                     /></label
                 >
             {:else if !workspace}
-                <p role="status">Reading the files…</p>
+                <p role="status">{t("Reading the files…")}</p>
             {:else if "files" in workspace}
                 <FileList files={workspace.files} />
-                {#if workspace.files.length === 0}<p>The workspace has no files.</p>{/if}
-                {#if workspace.leftOut.length > 0}<p>Left out: {someNames(workspace.leftOut)}.</p>{/if}
+                {#if workspace.files.length === 0}<p>{t("The workspace has no files.")}</p>{/if}
+                {#if workspace.leftOut.length > 0}<p>
+                        {t("Left out: {files}.", { files: someNames(workspace.leftOut) })}
+                    </p>{/if}
             {/if}
             <label class="text-field"
-                >Command to run (optional)<input
+                >{t("Command to run (optional)")}<input
                     bind:value={command}
                     autocapitalize="off"
                     spellcheck="false"
@@ -99,30 +108,31 @@
             {#if thrown !== undefined}<p class="problem" role="alert">{problemText(thrown)}</p>{/if}
             {#if address !== undefined}
                 <label class="text-field"
-                    >Link ({address.length.toLocaleString("en")} characters)<input
-                        readonly
-                        value={address}
-                        onfocus={event => event.currentTarget.select()}
-                    /></label
+                    >{t("Link ({length, plural, one {# character} other {# characters}})", {
+                        length: address.length,
+                    })}<input readonly value={address} onfocus={event => event.currentTarget.select()} /></label
                 >
                 {#if isOnlyHere()}<p>
-                        This site is at {location.hostname}, so the link works only on this computer.
+                        {t("This site is at {host}, so the link works only on this computer.", {
+                            host: location.hostname,
+                        })}
                     </p>{/if}
             {/if}
         </div>
         <div class="dialog-foot">
             {#if needsZip}
-                <button class="button primary" onclick={download}>Download as zip</button>
+                <button class="button primary" onclick={download}>{t("Download as zip")}</button>
             {:else}
                 {@const badge = address && badgeMarkdown(address)}
                 <button
                     class="button"
-                    title={'Markdown for an "Open in Drydock" button'}
+                    title={t('Markdown for an "Open in Drydock" button')}
                     disabled={!badge}
-                    onclick={() => copy(badge!)}>{badge && copied === badge ? "Copied the badge" : "Copy badge"}</button
+                    onclick={() => copy(badge!)}
+                    >{badge && copied === badge ? t("Copied the badge") : t("Copy badge")}</button
                 >
                 <button class="button primary" disabled={!address} onclick={() => copy(address!)}
-                    >{address && copied === address ? "Copied the link" : "Copy link"}</button
+                    >{address && copied === address ? t("Copied the link") : t("Copy link")}</button
                 >
             {/if}
         </div>

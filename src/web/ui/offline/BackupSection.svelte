@@ -2,7 +2,9 @@
     import Download from "@lucide/svelte/icons/download";
     import FolderOpen from "@lucide/svelte/icons/folder-open";
     import { untrack } from "svelte";
-    import { asDrydockError, DrydockError } from "../../../shared/errors";
+    import { asDrydockError, DrydockError, textWithAdviceOf } from "../../../shared/errors";
+    import { msg, sentences } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import type { CourseOnShow } from "../course-pages/course-list";
     import { lessonsOf } from "../course-pages/way";
     import type { OfflineTools, RestoreOutcome } from "./offline-tools";
@@ -29,7 +31,12 @@
         try {
             await work();
         } catch (thrown) {
-            outcome = asDrydockError(thrown, "backup.failed", "The backup failed.", "Reload the page, then try again.");
+            outcome = asDrydockError(
+                thrown,
+                "backup.failed",
+                msg("The backup failed."),
+                msg("Reload the page, then try again."),
+            );
         } finally {
             busy = false;
         }
@@ -37,24 +44,31 @@
 </script>
 
 <p>
-    Your work is saved {isInClass ? "in this browser and on the class server" : "only in this browser"}. A backup is one
-    small file with your progress, files and practice history in all courses and your drafts in the studio, without
-    containers and checkpoints. Restoring it adds to what is here and deletes nothing.
+    {translate(
+        sentences(
+            isInClass
+                ? msg("Your work is saved in this browser and on the class server.")
+                : msg("Your work is saved only in this browser."),
+            msg(
+                "A backup is one small file with your progress, files and practice history in all courses and your drafts in the studio, without containers and checkpoints. Restoring it adds to what is here and deletes nothing.",
+            ),
+        ),
+    )}
 </p>
-{#if risk}<p class="risk">{risk} Save a backup from time to time.</p>{/if}
+{#if risk}<p class="risk">{translate(sentences(risk, msg("Save a backup from time to time.")))}</p>{/if}
 <div class="actions">
     <button class="button" onclick={() => run(() => tools.backUp())}
-        ><Download size={15} aria-hidden="true" />Save a backup</button
+        ><Download size={15} aria-hidden="true" />{t("Save a backup")}</button
     >
     <button class="button" onclick={() => chooser.click()}
-        ><FolderOpen size={15} aria-hidden="true" />Restore a backup</button
+        ><FolderOpen size={15} aria-hidden="true" />{t("Restore a backup")}</button
     >
     <!-- without `accept`: iOS greys out files of a type that it does not know -->
     <input
         bind:this={chooser}
         type="file"
         hidden
-        aria-label="Backup file"
+        aria-label={t("Backup file")}
         onchange={async () => {
             const [file] = chooser.files ?? [];
             if (file) await run(() => tools.restore(file));
@@ -63,7 +77,7 @@
     />
 </div>
 {#if outcome instanceof DrydockError}
-    <p class="failed" role="alert">{outcome.message} {outcome.advice}</p>
+    <p class="failed" role="alert">{translate(textWithAdviceOf(outcome))}</p>
 {:else if outcome}
     {@const notes = restoreNotes(outcome, titleOf)}
     <div class="report" role="status">

@@ -1,7 +1,9 @@
 <script lang="ts">
     import { untrack } from "svelte";
-    import { asDrydockError, type DrydockError } from "../../../shared/errors";
-    import { playground, publishedPlaygrounds } from "../../../course/format/playground/playground";
+    import { asDrydockError, textWithAdviceOf, type DrydockError } from "../../../shared/errors";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import { playground, publishedPlaygrounds, shownPlayground } from "../../../course/format/playground/playground";
     import type { Plan } from "../../offline/plan";
     import { Watched } from "../common/watched.svelte";
     import type { CourseOnShow } from "../course-pages/course-list";
@@ -20,7 +22,7 @@
         onadd: () => void;
     }
     let { downloads, courses, clusters, here, onadd }: Props = $props();
-    const playgrounds = $derived([playground, ...publishedPlaygrounds(clusters)]);
+    const playgrounds = $derived([shownPlayground(playground), ...publishedPlaygrounds(clusters)]);
     const watched = untrack(() => new Watched(downloads));
     // apart from the progress, which changes far more often
     const wanted = $derived(watched.state.wanted);
@@ -38,7 +40,12 @@
         try {
             plan = await downloads.survey([...idsOf(playgrounds), ...lessons.split(" ")]);
         } catch (thrown) {
-            trouble = asDrydockError(thrown, "offline.failed", "The sizes could not be loaded.", "Try again.");
+            trouble = asDrydockError(
+                thrown,
+                "offline.failed",
+                msg("The sizes could not be loaded."),
+                msg("Try again."),
+            );
         }
     }
     $effect(() => {
@@ -78,15 +85,20 @@
 
 {#if trouble}
     <p class="trouble" role="status">
-        <span>{trouble.message} {trouble.advice}</span>
-        <button class="button" onclick={() => measure(everything)}>Reload sizes</button>
+        <span>{translate(textWithAdviceOf(trouble))}</span>
+        <button class="button" onclick={() => measure(everything)}>{t("Reload sizes")}</button>
     </p>
 {:else if !plan}
-    <p class="note" role="status">Working out the sizes…</p>
+    <p class="note" role="status">{t("Working out the sizes…")}</p>
 {/if}
 <div>
     {#if present}
-        <DownloadRow {...shared} level="course" title="This lesson: {present.title}" lessons={[present.id]} />
+        <DownloadRow
+            {...shared}
+            level="course"
+            title={t("This lesson: {title}", { title: present.title })}
+            lessons={[present.id]}
+        />
     {/if}
     {#each courses as course (course.id ?? "")}
         <DownloadRow {...shared} level="course" title={course.title} lessons={idsOf(withDrills(course))} />
@@ -94,7 +106,11 @@
             {@render group(`${course.id ?? ""}/${part.id}`, part.title, part.lessons)}
         {/each}
         {#each topicsOf(course.drills ?? []) as topic (topic.id)}
-            {@render group(`${course.id ?? ""}/${topic.id}/drills`, `Drills: ${topic.title}`, topic.drills)}
+            {@render group(
+                `${course.id ?? ""}/${topic.id}/drills`,
+                t("Drills: {topic}", { topic: topic.title }),
+                topic.drills,
+            )}
         {/each}
     {/each}
     {#each playgrounds as { id, title } (id)}

@@ -2,6 +2,7 @@
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
     import ChevronRight from "@lucide/svelte/icons/chevron-right";
     import Trash from "@lucide/svelte/icons/trash-2";
+    import { t } from "../../../shared/i18n/translate";
     import { extraBytes, type Plan } from "../../offline/plan";
     import { size } from "../common/format";
 
@@ -25,8 +26,10 @@
     const bytes = $derived(plan && extraBytes(plan, lessons, wanted.length > 0 ? wanted : undefined));
     const status = $derived.by(() => {
         if (chosen.length === 0) return "";
-        if (done === lessons.length) return "Available offline";
-        return lessons.length === 1 ? "Not finished" : `${done} of ${lessons.length} available`;
+        if (done === lessons.length) return t("Available offline");
+        return lessons.length === 1
+            ? t("Not finished")
+            : t("{done} of {total} available", { done, total: lessons.length });
     });
     let row: HTMLElement;
 
@@ -48,11 +51,14 @@
     <span class="tools">
         {#if status}<span class="status" class:done={done === lessons.length}>{status}</span>{/if}
         {#if chosen.length < lessons.length && bytes !== undefined}
-            <button class="button" onclick={() => act(onadd)}>Download {size(bytes)}</button>
+            <button class="button" onclick={() => act(onadd)}>{t("Download {size}", { size: size(bytes) })}</button>
         {/if}
         {#if chosen.length > 0}
-            <button class="icon-button" aria-label="Remove the download" title="Remove" onclick={() => act(onremove)}
-                ><Trash size={15} /></button
+            <button
+                class="icon-button"
+                aria-label={t("Remove the download")}
+                title={t("Remove")}
+                onclick={() => act(onremove)}><Trash size={15} /></button
             >
         {/if}
     </span>
@@ -93,7 +99,9 @@
     }
     .tools {
         display: flex;
+        flex-wrap: wrap;
         align-items: center;
+        justify-content: end;
         gap: 8px;
         margin-left: auto;
         font-variant-numeric: tabular-nums;

@@ -1,6 +1,8 @@
 <script lang="ts">
     import { untrack } from "svelte";
-    import { plural, size } from "../common/format";
+    import { textWithAdviceOf } from "../../../shared/errors";
+    import { t, translate } from "../../../shared/i18n/translate";
+    import { size } from "../common/format";
     import { Watched } from "../common/watched.svelte";
     import type { DownloadActions } from "./offline-tools";
 
@@ -14,20 +16,25 @@
     const words = $derived.by(() => {
         switch (activity.kind) {
             case "idle":
-                if (bytes === 0) return "Nothing is downloaded.";
-                return `${plural(ready.length, "lesson")} available offline, ${size(bytes)} in all.`;
+                if (bytes === 0) return t("Nothing is downloaded.");
+                return t("{count, plural, one {# lesson} other {# lessons}} available offline, {size} in all.", {
+                    count: ready.length,
+                    size: size(bytes),
+                });
             case "preparing":
-                return "Preparing…";
+                return t("Preparing…");
             case "other-tab":
-                return "Another tab is downloading.";
+                return t("Another tab is downloading.");
             case "downloading":
-                return activity.update ? "Downloading an update. The previous version still works." : "Downloading…";
+                return activity.update
+                    ? t("Downloading an update. The previous version still works.")
+                    : t("Downloading…");
             case "paused":
-                return "Downloads and updates are paused.";
+                return t("Downloads and updates are paused.");
             case "waiting":
-                return "The server is not responding. The download will resume when it is back.";
+                return t("The server is not responding. The download will resume when it is back.");
             case "failed":
-                return `${activity.error.message} ${activity.error.advice}`;
+                return translate(textWithAdviceOf(activity.error));
         }
     });
 </script>
@@ -37,13 +44,23 @@
         <p role="status" class:failed={activity.kind === "failed"}>{words}</p>
         {#if activity.kind === "downloading"}
             <p class="progress">
-                <progress aria-label="Download" value={activity.done} max={Math.max(1, activity.total)}></progress>
-                {size(activity.done)} of {size(activity.total)}
+                <progress
+                    aria-label={t("Download", undefined, "progress bar")}
+                    value={activity.done}
+                    max={Math.max(1, activity.total)}
+                ></progress>
+                {t(
+                    "{done} of {total}",
+                    { done: size(activity.done), total: size(activity.total) },
+                    "sizes of a download",
+                )}
             </p>
         {/if}
     </div>
     {#if stopped || (activity.kind !== "idle" && wanted.length > 0)}
-        <button class="button" onclick={() => downloads.setPaused(!stopped)}>{stopped ? "Resume" : "Pause"}</button>
+        <button class="button" onclick={() => downloads.setPaused(!stopped)}
+            >{stopped ? t("Resume", undefined, "button") : t("Pause", undefined, "button")}</button
+        >
     {/if}
     {#if wanted.length > 0 || bytes > 0}
         <button
@@ -52,7 +69,7 @@
             onclick={() => {
                 if (confirming) void downloads.removeAll();
                 confirming = !confirming;
-            }}>{confirming ? "Really remove all?" : "Remove all"}</button
+            }}>{confirming ? t("Really remove all?") : t("Remove all")}</button
         >
     {/if}
 </div>

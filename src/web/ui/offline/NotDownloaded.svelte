@@ -1,4 +1,6 @@
 <script lang="ts">
+    import { sentences } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { START_ADDRESS } from "../routes/address";
     import InsteadOfLesson from "../status/InsteadOfLesson.svelte";
 
@@ -9,7 +11,7 @@
 <!-- nothing else of the page has started, so nothing else follows the address -->
 <svelte:window onhashchange={() => location.reload()} />
 
-<InsteadOfLesson title="Not available offline">
-    <p>{message} {advice}</p>
-    <p><a href={START_ADDRESS}>All courses</a></p>
+<InsteadOfLesson title={t("Not available offline")}>
+    <p>{translate(sentences(message, advice))}</p>
+    <p><a href={START_ADDRESS}>{t("All courses")}</a></p>
 </InsteadOfLesson>

@@ -1,5 +1,6 @@
 <script lang="ts">
     import HardDriveDownload from "@lucide/svelte/icons/hard-drive-download";
+    import { t } from "../../../shared/i18n/translate";
     import { getShowOffline } from "./context";
 
     /** Opens the dialog for offline use and backups. Without `label`, it is an icon for a header. */
@@ -12,8 +13,8 @@
 {:else if show}
     <button
         class="icon-button"
-        aria-label="Offline use and backup"
-        title="Offline use and backup"
+        aria-label={t("Offline use and backup")}
+        title={t("Offline use and backup")}
         onclick={() => show()}><HardDriveDownload size={17} /></button
     >
 {/if}

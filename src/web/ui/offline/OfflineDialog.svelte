@@ -1,7 +1,8 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import { onMount, untrack } from "svelte";
-    import { DrydockError } from "../../../shared/errors";
+    import { DrydockError, textWithAdviceOf } from "../../../shared/errors";
+    import { t, translate } from "../../../shared/i18n/translate";
     import DialogFrame from "../common/DialogFrame.svelte";
     import { Watched } from "../common/watched.svelte";
     import BackupSection from "./BackupSection.svelte";
@@ -38,23 +39,24 @@
         if (!isOpen) onclosed();
     }}
 >
-    <DialogFrame title="Offline use and backup" width={680}>
+    <DialogFrame title={t("Offline use and backup")} width={680}>
         <div class="dialog-body">
             <section aria-labelledby="backup-title">
-                <h3 id="backup-title">Backup</h3>
+                <h3 id="backup-title">{t("Backup")}</h3>
                 <BackupSection {tools} {risk} {isInClass} {restored} courses={list.state.courses} />
             </section>
             <section aria-labelledby="downloads-title">
-                <h3 id="downloads-title">Download for offline use</h3>
+                <h3 id="downloads-title">{t("Download for offline use")}</h3>
                 {#if tools.downloads instanceof DrydockError}
-                    <p>{tools.downloads.message} {tools.downloads.advice}</p>
+                    <p>{translate(textWithAdviceOf(tools.downloads))}</p>
                 {:else}
                     <p>
-                        A downloaded lesson works at this address without a network. The first download is large,
-                        because it has the VM's whole disk, which all lessons share.
+                        {t(
+                            "A downloaded lesson works at this address without a network. The first download is large, because it has the VM's whole disk, which all lessons share.",
+                        )}
                     </p>
                     {#if install.state}
-                        <p><button class="button" onclick={install.state}>Install Drydock as an app</button></p>
+                        <p><button class="button" onclick={install.state}>{t("Install Drydock as an app")}</button></p>
                     {/if}
                     <DownloadList
                         downloads={tools.downloads}

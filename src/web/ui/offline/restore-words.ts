@@ -1,5 +1,7 @@
+import { textWithAdviceOf } from "../../../shared/errors";
+import { msg, sentences } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import type { RestoreReport } from "../../../classroom/backup/restore";
-import { plural } from "../common/format";
 
 /** Of one lesson; a workspace may have two thousand files. */
 const CONFLICTS_NAMED = 5;
@@ -8,13 +10,20 @@ export function restoreSummary({ lessons, drafts = 0, practice }: RestoreReport)
     const steps = lessons.reduce((sum, one) => sum + one.steps.length, 0);
     const files = lessons.reduce((sum, one) => sum + one.files, 0);
     const failed = lessons.filter(one => one.problem).length;
-    const trouble = failed > 0 ? ` ${plural(failed, "lesson")} could not be restored in full.` : "";
-    const added =
-        (drafts > 0 ? ` Added ${plural(drafts, "draft")} to the studio.` : "") +
-        (practice?.attempts ? ` Added ${plural(practice.attempts, "attempt")} to your practice history.` : "");
-    if (steps + files > 0)
-        return `Restored ${plural(steps, "passed step")} and ${plural(files, "file")}.${added}${trouble}`;
-    return (added + trouble).trim() || "This browser already has every passed step and file in the backup.";
+    const attempts = practice?.attempts ?? 0;
+    const summary = sentences(
+        steps + files > 0 &&
+            msg(
+                "Restored {steps, plural, one {# passed step} other {# passed steps}} and {files, plural, one {# file} other {# files}}.",
+                { steps, files },
+            ),
+        drafts > 0 && msg("Added {drafts, plural, one {# draft} other {# drafts}} to the studio.", { drafts }),
+        attempts > 0 &&
+            msg("Added {attempts, plural, one {# attempt} other {# attempts}} to your practice history.", { attempts }),
+        failed > 0 &&
+            msg("{failed, plural, one {# lesson} other {# lessons}} could not be restored in full.", { failed }),
+    );
+    return translate(summary) || t("This browser already has every passed step and file in the backup.");
 }
 
 /** What the student has to know or do. */
@@ -25,19 +34,28 @@ export function restoreNotes(
     const notes = lessons.flatMap(({ id, conflicts, problem }) => {
         const more = conflicts.length - CONFLICTS_NAMED;
         return [
-            ...(problem ? [`${problem.message} ${problem.advice}`] : []),
-            ...conflicts
-                .slice(0, CONFLICTS_NAMED)
-                .map(({ path, copy, kept }) =>
-                    kept === "browser"
-                        ? `${path} differs and stays as it is. The backup's version is in ${copy}.`
-                        : `${path} is now the backup's version. This browser's version is in ${copy}.`,
-                ),
-            ...(more > 0 ? [`Both versions of ${plural(more, "more file")} are kept in the same way.`] : []),
-        ].map(note => `${titleOf(id)}: ${note}`);
+            ...(problem ? [textWithAdviceOf(problem)] : []),
+            ...conflicts.slice(0, CONFLICTS_NAMED).map(({ path, copy, kept }) =>
+                kept === "browser"
+                    ? msg("{path} differs and stays as it is. The backup's version is in {copy}.", { path, copy })
+                    : msg("{path} is now the backup's version. This browser's version is in {copy}.", {
+                          path,
+                          copy,
+                      }),
+            ),
+            ...(more > 0
+                ? [
+                      msg(
+                          "Both versions of {more, plural, one {# more file} other {# more files}} are kept in the same way.",
+                          { more },
+                      ),
+                  ]
+                : []),
+        ].map(note => t("{lesson}: {note}", { lesson: titleOf(id), note }));
     });
-    if (practice?.problem) notes.push(`${practice.problem.message} ${practice.problem.advice}`);
-    const seeds =
-        "Some lessons give each student their own ports and names, and these differ between the backup and this browser. In a lesson that you have begun, compare your files with its text.";
+    if (practice?.problem) notes.push(translate(textWithAdviceOf(practice.problem)));
+    const seeds = t(
+        "Some lessons give each student their own ports and names, and these differ between the backup and this browser. In a lesson that you have begun, compare your files with its text.",
+    );
     return seedsDiffered ? [seeds, ...notes] : notes;
 }

@@ -1,9 +1,12 @@
 <script lang="ts">
-    import { DrydockError, messageOf } from "../../../shared/errors";
+    import { textWithAdviceOf } from "../../../shared/errors";
+    import { list } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { isPlayground } from "../../../course/format/lesson-address";
     import { addressOf, parseAddress, parsePageAddress, START_ADDRESS } from "../routes/address";
     import DeviceReport from "../device-check/DeviceReport.svelte";
     import PrintedLesson from "../print/PrintedLesson.svelte";
+    import { lessonTranslations } from "../translation/lesson-translations.svelte";
     import type { Library } from "./library";
 
     /** Lessons as text, below the reason why this browser cannot run them. */
@@ -27,30 +30,35 @@
 <svelte:window onhashchange={follow} />
 
 {#snippet failed(error: unknown)}
-    <p role="alert">{messageOf(error)} {error instanceof DrydockError ? error.advice : ""}</p>
+    <p role="alert">{translate(textWithAdviceOf(error))}</p>
 {/snippet}
 
 <main bind:this={main} tabindex="-1">
     <div class="column">
         <section class="reason" aria-labelledby="reason">
-            <p id="reason"><b>This browser cannot run Drydock</b></p>
-            <p>It lacks {missing.join(", ")}. You can read the lessons here, but not run commands or checks.</p>
+            <p id="reason"><b>{t("This browser cannot run Drydock")}</b></p>
             <p>
-                Use a current Chrome, Edge, Firefox or Safari.
-                {#if missing.includes("WebAssembly")}
-                    If you do, turn off Lockdown Mode or enhanced security for this site: they disable WebAssembly.
-                {/if}
+                {t("It lacks {features}. You can read the lessons here, but not run commands or checks.", {
+                    features: list(missing, "commas"),
+                })}
+            </p>
+            <p>
+                {missing.includes("WebAssembly")
+                    ? t(
+                          "Use a current Chrome, Edge, Firefox or Safari. If you do, turn off Lockdown Mode or enhanced security for this site: they disable WebAssembly.",
+                      )
+                    : t("Use a current Chrome, Edge, Firefox or Safari.")}
             </p>
         </section>
         {#if page === "check"}
-            <h1>Check your device</h1>
+            <h1>{t("Check your device")}</h1>
             <DeviceReport lines={[`This browser cannot run Drydock. Missing features: ${missing.join(", ")}`]} />
-            <p><a href={START_ADDRESS}>All lessons</a></p>
+            <p><a href={START_ADDRESS}>{t("All lessons")}</a></p>
         {:else if id === undefined}
-            <h1>Lessons</h1>
+            <h1>{t("Lessons")}</h1>
             {#await library.courses() then courses}
                 {#each courses as { course, parts }, index (index)}
-                    <h2 lang={course?.language}>{course?.title ?? "Course"}</h2>
+                    <h2 lang={course?.language}>{course?.title ?? t("Course")}</h2>
                     {#each parts as part (part.id)}
                         <h3 lang={course?.language}>{part.title}</h3>
                         <ol lang={course?.language}>
@@ -62,14 +70,19 @@
                 {/each}
             {:catch error}{@render failed(error)}{/await}
         {:else}
-            <p><a href={START_ADDRESS}>All lessons</a></p>
+            <p><a href={START_ADDRESS}>{t("All lessons")}</a></p>
             {#await library.lesson(id) then { lesson, previous, next }}
+                {@const texts = lessonTranslations.textsOf(lesson)}
                 {#key lesson}
                     <div><PrintedLesson {lesson} picture={path => library.picture(lesson.id, path)} /></div>
                 {/key}
-                <nav aria-label="Other lessons">
-                    {#if previous}<a href={addressOf(previous.id)}>Previous: {previous.title}</a>{/if}
-                    {#if next}<a href={addressOf(next.id)}>Next: {next.title}</a>{/if}
+                <nav aria-label={t("Other lessons")}>
+                    {#if previous}<a href={addressOf(previous.id)}
+                            >{t("Previous: {title}", { title: texts.translate(previous.title) })}</a
+                        >{/if}
+                    {#if next}<a href={addressOf(next.id)}
+                            >{t("Next: {title}", { title: texts.translate(next.title) })}</a
+                        >{/if}
                 </nav>
             {:catch error}{@render failed(error)}{/await}
         {/if}

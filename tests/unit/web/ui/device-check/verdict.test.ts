@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { inEnglish } from "../../../../../src/shared/i18n/translate";
 import { courseNeeds } from "../../../../../src/web/ui/course-pages/cluster-words";
 import type { Device } from "../../../../../src/web/ui/device-check/device";
 import { linesOf, verdictOn } from "../../../../../src/web/ui/device-check/verdict";
@@ -27,7 +28,9 @@ test.each<[Partial<Device>, number, string]>([
 });
 
 test.each([{ freeStorage: 1e8 }, { storageProblem: "Blocked." }])("the headline warns of %o", device => {
-    expect(verdict(device).headline).toBe("This device is ready for 3 of 3 lessons, but may not save your work");
+    expect(inEnglish(verdict(device).headline)).toBe(
+        "This device is ready for 3 of 3 lessons, but may not save your work",
+    );
 });
 
 test("the report names only the lessons that do not fit", () => {
