@@ -17,7 +17,7 @@ import { Traffic } from "../../../sandbox/internet/traffic";
 import { openPreview } from "../../../sandbox/preview/open";
 import { siteUrl } from "../../../shared/browser/site";
 import { escapePlus } from "../../../shared/domain/plus-in-paths";
-import type { DrydockError } from "../../../shared/errors";
+import { translateError, type DrydockError } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import { createMemoryStorage } from "../../../shared/storage/memory";
 import type { KeptTranscripts } from "../../../shared/storage/saved-transcripts";
@@ -47,7 +47,10 @@ export const lessonUrl = (lesson: string, step?: string): string => siteUrl(addr
 
 export async function compose(lesson: Lesson, config: Config, settings: Settings): Promise<Parts> {
     const notices = new Notices();
-    const tell = ({ message, advice }: DrydockError): void => notices.problem(message, advice);
+    const tell = (error: DrydockError): void => {
+        const { message, advice } = translateError(error);
+        notices.problem(message, advice);
+    };
     const network = offlineNetwork(lesson.id, config, tell);
     const running = new RunningCommands();
     const opened = await openLesson(

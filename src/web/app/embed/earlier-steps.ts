@@ -3,6 +3,7 @@ import type { Step } from "../../../course/format/lesson";
 import { LESSON_SCENE } from "../../../course/runner/lesson-setups";
 import { delay } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
+import { msg, type Message } from "../../../shared/i18n/message";
 import { reached } from "../../ui/common/reached";
 import { applySolution, type SolutionHands } from "../../ui/lesson/apply-solution";
 import type { Workbench } from "../../ui/workbench.svelte";
@@ -12,8 +13,8 @@ import type { LessonInHand } from "../lesson/open-lesson";
 const CHECK_ATTEMPTS = 10;
 const CHECK_PAUSE = 3_000;
 
-const failure = (what: string): DrydockError =>
-    new DrydockError("embed.setup-failed", `The lesson could not be prepared: ${what}.`, "Start it again.");
+const failure = (message: Message): DrydockError =>
+    new DrydockError("embed.setup-failed", message, msg("Start it again."));
 
 /** Resolves when the last step can be checked. `onStep`: before each earlier one. Rejects with "embed.setup-failed". */
 export async function reachLastStep(
@@ -35,12 +36,18 @@ export async function reachLastStep(
         await reached(scenes, states => !["waiting", "setting"].includes(states.get(place)?.kind ?? ""), signal);
         await scenes.calm(signal);
         signal.throwIfAborted();
-        if (scenes.state.get(place)?.kind === "failed") throw failure("its setup failed");
+        if (scenes.state.get(place)?.kind === "failed")
+            throw failure(msg("The lesson could not be prepared: its setup failed."));
     };
     const solve = async (step: Step): Promise<void> => {
         await applySolution(lesson, step, hands, { signal });
         for (let attempt = 1; (await engine.check(step.id, signal)).kind !== "passed"; attempt++) {
-            if (attempt === CHECK_ATTEMPTS) throw failure(`the earlier step "${step.title}" did not pass`);
+            if (attempt === CHECK_ATTEMPTS) {
+                const { title } = view.lesson.steps.find(({ id }) => id === step.id) ?? step;
+                throw failure(
+                    msg('The lesson could not be prepared: the earlier step "{title}" did not pass.', { title }),
+                );
+            }
             await delay(CHECK_PAUSE, signal);
         }
     };

@@ -1,4 +1,6 @@
 /** What the host page hears of the sandbox. */
+import { translate } from "../../../shared/i18n/translate";
+import { textsOf } from "../../../course/checks/outcome";
 import { verdicts } from "../../../course/checks/runner/verdicts";
 import type { StepState } from "../../../course/runner/runner";
 import type { CheckResult } from "../../embed/api";
@@ -7,9 +9,9 @@ import type { Parts } from "./compose";
 
 export const checkResult = (state: StepState): CheckResult => ({
     passed: state.kind === "passed",
-    results: verdicts(state.kind === "locked" ? [] : state.results).map(({ result: { status, message } }) => ({
-        status,
-        message,
+    results: verdicts(state.kind === "locked" ? [] : state.results).map(({ result }) => ({
+        status: result.status,
+        message: translate(textsOf(result).message),
     })),
 });
 

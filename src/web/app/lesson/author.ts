@@ -4,8 +4,8 @@
  */
 import { withChoiceIds } from "../../../course/format/parse/choices";
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { english } from "../../../shared/i18n/translate";
 import { Store } from "../../../shared/state/store";
-import { plural } from "../../../shared/text/plural";
 import type { AuthorState, TryAnswer, TryRequest } from "../../../course/runner/author";
 import type { Lesson, Problem, Step } from "../../../course/format/lesson";
 import type { AuthorNews } from "../../ui/author/news";
@@ -96,7 +96,10 @@ export class Author {
             chosen = check === undefined ? step.expect : step.expect.slice(check - 1, check);
             if (chosen.length === 0)
                 return {
-                    problem: `The step "${step.id}" has ${plural(step.expect.length, "check")}; there is no number ${check}.`,
+                    problem: english(
+                        'The step "{step}" has {count, plural, one {# check} other {# checks}}; there is no number {check}.',
+                        { step: step.id, count: step.expect.length, check: String(check) },
+                    ),
                 };
         }
         await this.options.giveWay();

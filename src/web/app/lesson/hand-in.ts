@@ -1,4 +1,5 @@
 /** Joins the recorder to the page's VM, and gathers a student's work for a hand-in. */
+import { t } from "../../../shared/i18n/translate";
 import { openShell, resumeShell } from "../../../machine/agent/shell";
 import { createDocker } from "../../../machine/docker/client";
 import { readProgress } from "../../../course/runner/progress/progress";
@@ -13,6 +14,7 @@ import { keptTranscripts } from "../../../shared/storage/saved-transcripts";
 import type { Storage } from "../../../shared/storage/memory";
 import type { StoredProgress } from "../../../shared/storage/stores";
 import type { CollectedWork, HandIns } from "../../ui/hand-in/hand-ins";
+import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";
 import { isResumed } from "../../../machine/machine";
 import { isPath } from "../../../course/workspace/saved-files";
 import type { LessonChanges } from "./lesson-changes";
@@ -98,9 +100,10 @@ export class PageHandIns implements HandIns {
             recording => recording.version === lesson.version && passesIn(recording).some(counts),
         );
         const recorded = new Set(recordings.flatMap(passesIn).map(({ step }) => step));
-        const unrecorded = lesson.steps
+        const shown = lessonTranslations.shown(lesson);
+        const unrecorded = shown.steps
             .filter(step => lesson.challenge && progress.passed[step.id] && !recorded.has(step.id))
-            .map(step => `${lesson.title}: ${step.title}`);
+            .map(step => t("{lesson}: {step}", { lesson: shown.title, step: step.title }));
         return { handed: { id, progress: withOrigins(progress, this.seed), ...work, recordings }, unrecorded };
     }
 

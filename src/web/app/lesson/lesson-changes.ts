@@ -6,6 +6,7 @@
  *
  * A "no", an error or a newer address leads back to "shown", with nothing changed.
  */
+import { t } from "../../../shared/i18n/translate";
 import type { Stop } from "../../../shared/async/lifetime";
 import { Store } from "../../../shared/state/store";
 import type { Lesson } from "../../../course/format/lesson";
@@ -21,6 +22,7 @@ import {
     parsePageAddress,
     type LessonAddress,
 } from "../../ui/routes/address";
+import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";
 import type { MachineKeeper } from "../checkpoints/checkpoint-saver";
 import { resumePoint } from "../checkpoints/last-checkpoint";
 import type { Lessons, LoadedLesson } from "../courses/lessons";
@@ -233,7 +235,7 @@ export class LessonChanges {
         await saveFiles();
         await drill?.idle();
         if (!keeper || endsAttempt(route, this.#origin)) return;
-        if (keeper.unsaved.length > 0) workbench.notices.say("Saving your containers and images…");
+        if (keeper.unsaved.length > 0) workbench.notices.say(t("Saving your containers and images…"));
         await keeper.flush();
         await saveFiles(); // the student may have typed meanwhile
     }
@@ -243,7 +245,10 @@ export class LessonChanges {
         if (endsAttempt(route, this.#origin)) return { files: false, lessons: [] };
         return {
             files: !tabs || this.all.some(({ workspace }) => workspace.saved.state.kind === "failed"),
-            lessons: (keeper?.unsaved ?? []).map(id => this.opened(id)?.engine.state.lesson.title ?? id),
+            lessons: (keeper?.unsaved ?? []).map(id => {
+                const opened = this.opened(id);
+                return opened ? titleOf(opened.engine.state.lesson) : id;
+            }),
         };
     }
 
@@ -292,7 +297,10 @@ export class LessonChanges {
             workbench.terminals.restartAll();
         } else if (usesFiles(before) || usesFiles(lesson))
             workbench.notices.say(
-                `/workspace now has the files for "${lesson.title}". Your files for "${before.title}" are saved for when you come back. Containers and images stay.`,
+                t(
+                    '/workspace now has the files for "{lesson}". Your files for "{previous}" are saved for when you come back. Containers and images stay.',
+                    { lesson: titleOf(lesson), previous: titleOf(before) },
+                ),
             );
         return session.change(next);
     }
@@ -321,5 +329,7 @@ export class LessonChanges {
 }
 
 const idOf = ({ engine }: LessonInHand): string => engine.state.lesson.id;
+
+const titleOf = (lesson: Lesson): string => lessonTranslations.shown(lesson).title;
 
 const isOnThisPage = ({ kind }: Route): boolean => kind === "share" || kind === "fresh";

@@ -3,10 +3,12 @@
  * VM only if it has none, or if that VM continues it. The VM is saved before any route, and what could not be saved is
  * named in a question first.
  */
-import { spoken } from "../../../course/checks/outcome";
+import { msg, sentences, list, type Message } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import type { Lesson } from "../../../course/format/lesson";
 import type { MachineNeeds } from "../../../course/format/lesson-address";
 import type { Asked } from "../../ui/common/question.svelte";
+import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";
 import { canTakeOver, freshQuestion, needsOf } from "../session/machine-needs";
 
 export interface Destination {
@@ -88,19 +90,24 @@ export interface Unsaved {
 /** Names what the route would lose. undefined: nothing. */
 export function warningOf(route: Route, { files, lessons }: Unsaved): Asked | undefined {
     if (route.kind === "share") return undefined;
-    const losses: string[] = [];
+    const losses: Message[] = [];
     if (files && route.kind !== "fresh")
-        losses.push("This browser has not saved your files and progress, so your changes in this tab will be lost.");
+        losses.push(
+            msg("This browser has not saved your files and progress, so your changes in this tab will be lost."),
+        );
     if (lessons.length > 0)
         losses.push(
-            `The machine could not be saved, so your latest changes to the containers and images of ${spoken(lessons.map(title => `"${title}"`))} will be lost.`,
+            msg(
+                "The machine could not be saved, so your latest changes to the containers and images of {lessons} will be lost.",
+                { lessons: list(lessons.map(title => msg('"{title}"', { title }))) },
+            ),
         );
     if (losses.length === 0) return undefined;
     return {
-        title: "Leave without saving?",
-        text: losses.join(" "),
-        yes: "Leave anyway",
-        no: "Stay here",
+        title: t("Leave without saving?"),
+        text: translate(sentences(...losses)),
+        yes: t("Leave anyway"),
+        no: t("Stay here"),
         danger: true,
     };
 }
@@ -109,10 +116,13 @@ export function warningOf(route: Route, { files, lessons }: Unsaved): Asked | un
 export const endsAttempt = (route: Route, from: Origin): boolean =>
     route.kind === "drill" && Boolean(from.lesson.drill && route.lesson.drill);
 
-const drillOnServer = ({ title }: Lesson): Asked => ({
-    title: "Start the drill on a fresh machine?",
-    text: `"${title}" gets a machine of its own. It replaces this one, so the containers and images that you made are lost. Files and progress are kept.`,
-    yes: "Start the drill",
-    no: "Stay here",
+const drillOnServer = (drill: Lesson): Asked => ({
+    title: t("Start the drill on a fresh machine?"),
+    text: t(
+        '"{title}" gets a machine of its own. It replaces this one, so the containers and images that you made are lost. Files and progress are kept.',
+        { title: lessonTranslations.shown(drill).title },
+    ),
+    yes: t("Start the drill"),
+    no: t("Stay here"),
     danger: true,
 });

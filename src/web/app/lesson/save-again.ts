@@ -1,5 +1,6 @@
 /** The browser has removed what this site had stored, while the page is open: what the page still knows is stored anew. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import type { Engine } from "../../../course/runner/runner";
 import type { Storage } from "../../../shared/storage/memory";
 import type { Workspace } from "../../../course/workspace/workspace";
@@ -48,14 +49,16 @@ async function allStored(
 const cleared = () =>
     new DrydockError(
         "storage.cleared",
-        "The browser has removed everything that this site had stored.",
-        "Continue working: your files and progress in this lesson are saved again, and a new checkpoint follows in a moment. Other lessons start afresh.",
+        msg("The browser has removed everything that this site had stored."),
+        msg(
+            "Continue working: your files and progress in this lesson are saved again, and a new checkpoint follows in a moment. Other lessons start afresh.",
+        ),
     );
 
 const notSavedAgain = (cause: unknown) =>
     new DrydockError(
         "storage.cleared",
-        "The browser has removed everything that this site had stored, and does not let it store anything now.",
-        "Keep this tab open: your work lasts as long as it does. Allow this site to store data, then save a file.",
+        msg("The browser has removed everything that this site had stored, and does not let it store anything now."),
+        msg("Keep this tab open: your work lasts as long as it does. Allow this site to store data, then save a file."),
         { cause },
     );

@@ -1,5 +1,7 @@
 /** The page in an opened link's profile: the first time, it takes in what the link has brought. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import type { Readable } from "../../../shared/state/store";
 import { openedLinks } from "../../../shared/storage/opened-links";
 import { isPlayground } from "../../../course/format/lesson-address";
@@ -43,8 +45,8 @@ export class LinkTab {
         if (!openedLinks().some(link => link.id === id))
             throw new DrydockError(
                 "link.not-here",
-                "This address works only in the browser that opened the link, until it is removed there.",
-                "Open the original link, or ask its sender to press Share for a new one.",
+                msg("This address works only in the browser that opened the link, until it is removed there."),
+                msg("Open the original link, or ask its sender to press Share for a new one."),
             );
         const pending = await heldLink(id);
         if (pending && "course" in pending) {
@@ -84,7 +86,11 @@ export class LinkTab {
         const [main] = MAIN_FILES.flatMap(name => paths.filter(path => name.test(path)));
         if (main) await page.editor.show(main, { quiet: true });
         if (leftOut.length > 0)
-            page.notices.say(`Left out: ${someNames(leftOut)}.`, undefined, LONG_SHOWN_MILLISECONDS);
+            page.notices.say(
+                t("Left out: {files}.", { files: someNames(leftOut) }),
+                undefined,
+                LONG_SHOWN_MILLISECONDS,
+            );
     }
 
     /** Adds the large files, which only a checkpoint can save. Then runs the command, once. */

@@ -3,6 +3,8 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { siteUrl } from "../../../shared/browser/site";
 import { encodeText, toHex } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import { newLinkId, openedLinks, saveOpenedLink } from "../../../shared/storage/opened-links";
 import { PLAYGROUND, playgroundId } from "../../../course/format/lesson-address";
 import { playgroundOf } from "../../../course/format/playground/playground";
@@ -30,7 +32,8 @@ export async function offerOf(hash: string, config: Config): Promise<LinkOffer> 
     const playground = playgroundOf(wanted && !lacksCluster ? wanted : PLAYGROUND)!;
     const digest = toHex(sha256(encodeText(isCourse ? from.url.href : hash)));
     const earlier = openedLinks().find(one => one.digest === digest);
-    const title = "url" in from ? from.url.href : someNames(from.files.map(({ path }) => path)) || "An empty workspace";
+    const title =
+        "url" in from ? from.url.href : someNames(from.files.map(({ path }) => path)) || t("An empty workspace");
 
     async function open(run: boolean, signal: AbortSignal): Promise<void> {
         const content =
@@ -50,8 +53,8 @@ export async function offerOf(hash: string, config: Config): Promise<LinkOffer> 
         } catch (thrown) {
             throw new DrydockError(
                 "link.not-stored",
-                "The browser does not let this page store the link's files.",
-                "Allow this site to store data, or free some space, then try again.",
+                msg("The browser does not let this page store the link's files."),
+                msg("Allow this site to store data, or free some space, then try again."),
                 { cause: thrown },
             );
         }
@@ -66,8 +69,8 @@ async function courseId(course: Blob, config: Config): Promise<string> {
     if (config.courses.includes(id))
         throw new DrydockError(
             "course.id-taken",
-            `This site already has a course with the id "${id}".`,
-            "Use that one, or ask the link's author for another id.",
+            msg('This site already has a course with the id "{id}".', { id }),
+            msg("Use that one, or ask the link's author for another id."),
         );
     return id;
 }

@@ -33,8 +33,8 @@ export function explainLesson(response: Promise<Response>): Promise<Response> {
 export function explainStudio(thrown: unknown): never {
     if (!hasWorker()) throw thrown;
     throw notDownloaded(
-        "The studio is not downloaded, and the server is not responding.",
-        "Connect to the network and open it once. After that, it works offline.",
+        msg("The studio is not downloaded, and the server is not responding."),
+        msg("Connect to the network and open it once. After that, it works offline."),
         thrown,
     );
 }

@@ -1,5 +1,7 @@
 /** Offline use and backups as every visit has them. Small: the rest is loaded when the student has downloads or asks for them. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { sitePath, siteUrl } from "../../../shared/browser/site";
 import { Store } from "../../../shared/state/store";
@@ -51,8 +53,8 @@ export class PageOffline {
             (thrown: unknown) => {
                 console.warn(thrown);
                 this.options.notices.problem(
-                    "The dialog could not be loaded.",
-                    "Check the connection, then reload the page.",
+                    t("The dialog could not be loaded."),
+                    t("Check the connection, then reload the page."),
                 );
             },
         );
@@ -71,19 +73,19 @@ const canBeOffline = (): boolean =>
 
 const inDevelopment = new DrydockError(
     "offline.development",
-    "Lessons cannot be downloaded from a development server or an author's preview.",
-    "Use `drydock serve` or a published site.",
+    msg("Lessons cannot be downloaded from a development server or an author's preview."),
+    msg("Use `drydock serve` or a published site."),
 );
 
 const noWorkers = (): DrydockError =>
     secureContext.present
         ? new DrydockError(
               "offline.unsupported",
-              "This browser window cannot store lessons for offline use.",
-              "Leave private browsing, or use another browser.",
+              msg("This browser window cannot store lessons for offline use."),
+              msg("Leave private browsing, or use another browser."),
           )
         : new DrydockError(
               "offline.insecure",
-              "Browsers allow offline use only for https addresses and localhost.",
-              "Ask your instructor for an https address of this course.",
+              msg("Browsers allow offline use only for https addresses and localhost."),
+              msg("Ask your instructor for an https address of this course."),
           );

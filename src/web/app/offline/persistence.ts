@@ -1,4 +1,5 @@
 /** Whether the browser may delete the student's work by itself, and one warning if so. */
+import { t } from "../../../shared/i18n/translate";
 import { secureContext } from "../../../shared/browser/secure-context";
 import type { Readable } from "../../../shared/state/store";
 import type { LessonState } from "../../../course/runner/runner";
@@ -21,8 +22,8 @@ export async function storageRisk({ ask }: { ask: boolean }): Promise<string | u
         console.warn("The browser does not say whether it keeps this site's data.", thrown);
     }
     if (isWebKit() && !matchMedia("(display-mode: standalone)").matches)
-        return "Safari deletes your progress, files and downloads if you do not use this site for seven days.";
-    return "This browser may delete your progress, files and downloads when the disk is nearly full.";
+        return t("Safari deletes your progress, files and downloads if you do not use this site for seven days.");
+    return t("This browser may delete your progress, files and downloads when the disk is nearly full.");
 }
 
 /** Warns once in this browser, when there is something to lose: a finished lesson or, on Safari's deadline, one step. */
@@ -38,7 +39,7 @@ export function warnAboutStorage(
         void storageRisk({ ask: true }).then(risk => {
             if (risk === undefined || wasWarned()) return;
             kept.write(WARNED, new Date().toISOString());
-            notices.say(risk, { label: "Back up", run: () => backUp() }, LONG_SHOWN_MILLISECONDS);
+            notices.say(risk, { label: t("Back up"), run: () => backUp() }, LONG_SHOWN_MILLISECONDS);
         });
     });
 }

@@ -9,6 +9,7 @@ import { restoreBackup } from "../../../classroom/backup/restore";
 import { briefDatabase } from "../../../shared/browser/brief-database";
 import { encodeText, toHex } from "../../../shared/bytes/bytes";
 import { asDrydockError, DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { filesOf } from "../../../course/format/file-tree";
 import { openClaim } from "../../../shared/storage/claim/open-claim";
 import type { KeptValues } from "../../../shared/storage/saved-values";
@@ -30,8 +31,8 @@ const notStored = (thrown: unknown): DrydockError =>
     asDrydockError(
         thrown,
         "backup.not-restored",
-        "The backup could not be restored, because the browser refused to store it.",
-        "Leave private browsing, or free space in the browser; then try again.",
+        msg("The backup could not be restored, because the browser refused to store it."),
+        msg("Leave private browsing, or free space in the browser; then try again."),
     );
 
 export async function holdForRestore(file: Blob): Promise<void> {
@@ -87,8 +88,8 @@ async function holding<T>(lesson: string, tab: string, claims: ClaimStore, work:
         if (await claim.ask()) return await work();
         throw new DrydockError(
             "lesson.elsewhere",
-            "It is open in another tab, so it was not restored.",
-            "Close that tab, then restore the backup again.",
+            msg("It is open in another tab, so it was not restored."),
+            msg("Close that tab, then restore the backup again."),
         );
     } finally {
         claim.leave();

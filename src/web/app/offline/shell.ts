@@ -1,6 +1,7 @@
 /** The page's side of the service worker, where the browser offers one. */
 import { abortable, within } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { siteUrl } from "../../../shared/browser/site";
 import { WORKER_FILE } from "../../offline/paths";
@@ -58,8 +59,10 @@ export const shell: Shell = {
         }
         throw new DrydockError(
             "offline.no-shell",
-            "The page's own files could not be stored for offline use.",
-            "Check that the browser has free space and lets this site store data, then try again. Finished downloads still work.",
+            msg("The page's own files could not be stored for offline use."),
+            msg(
+                "Check that the browser has free space and lets this site store data, then try again. Finished downloads still work.",
+            ),
             { cause },
         );
     },

@@ -6,7 +6,8 @@ import { backUpDrafts } from "../../../classroom/backup/drafts";
 import { backUpPractice } from "../../../classroom/backup/practice";
 import { savedHistory } from "../../../course/practice/saved-history";
 import { SavedDrafts } from "../../../shared/storage/saved-drafts";
-import { messageOf, type DrydockError } from "../../../shared/errors";
+import { translateError, type DrydockError } from "../../../shared/errors";
+import { t } from "../../../shared/i18n/translate";
 import type { Readable } from "../../../shared/state/store";
 import type { Downloads, DownloadsState } from "../../offline/downloads";
 import { parseAddress, START_ADDRESS } from "../../ui/routes/address";
@@ -70,11 +71,17 @@ export class Tools implements OfflineTools {
         const day = [now.getFullYear(), now.getMonth() + 1, now.getDate()].map(one => String(one).padStart(2, "0"));
         // a backup is the way out of a browser that stores nothing, so it must not fail for that
         const drafts = await backUpDrafts(new SavedDrafts()).catch((thrown: unknown) => {
-            this.options.notices.problem("The backup does not include your studio drafts.", messageOf(thrown));
+            this.options.notices.problem(
+                t("The backup does not include your studio drafts."),
+                translateError(thrown).message,
+            );
             return [];
         });
         const practice = await backUpPractice(savedHistory()).catch((thrown: unknown) => {
-            this.options.notices.problem("The backup does not include your practice history.", messageOf(thrown));
+            this.options.notices.problem(
+                t("The backup does not include your practice history."),
+                translateError(thrown).message,
+            );
         });
         const backup = { ...(await createBackup(storage, seed)), drafts, practice };
         saveBlob(`drydock-${day.join("-")}${BACKUP_ENDING}`, await writeBackup(backup));
@@ -92,12 +99,10 @@ export class Tools implements OfflineTools {
     #tell(before: DownloadsState, { activity }: DownloadsState): void {
         const { notices } = this.options;
         if (activity === before.activity) return;
-        if (activity.kind === "failed")
-            notices.problem(activity.error.message, activity.error.advice, {
-                label: "Downloads",
-                run: () => this.show(),
-            });
-        else if (activity.kind === "idle" && before.activity.kind === "downloading" && !before.activity.update)
-            notices.say("Your download is ready for offline use.");
+        if (activity.kind === "failed") {
+            const { message, advice } = translateError(activity.error);
+            notices.problem(message, advice, { label: t("Downloads"), run: () => this.show() });
+        } else if (activity.kind === "idle" && before.activity.kind === "downloading" && !before.activity.update)
+            notices.say(t("Your download is ready for offline use."));
     }
 }

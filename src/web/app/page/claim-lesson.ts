@@ -1,4 +1,5 @@
 /** Makes this tab the one that holds the page's first lesson, and decides where its guest runs. */
+import { t } from "../../../shared/i18n/translate";
 import type { Lesson } from "../../../course/format/lesson";
 import { memoryWarning } from "../../ui/course-pages/cluster-words";
 import type { SandboxGuest } from "../server-guest/sandbox-guest";
@@ -27,7 +28,7 @@ export async function claimLesson(page: Page, site: Site, lesson: Lesson): Promi
     const first = new FirstMachine(page.opening, lesson);
     if (sandbox) first.stop();
     const tooSmall = lesson.cluster && !sandbox && memoryWarning(lesson.requires.memory);
-    if (tooSmall) page.notices.problem(tooSmall, "Close other tabs and programs, or use a device with more memory.");
+    if (tooSmall) page.notices.problem(tooSmall, t("Close other tabs and programs, or use a device with more memory."));
     const tabs = site.storage.notice ? undefined : createTabs(page, site);
     // two tabs opened at the same moment may both start a machine
     await tabs?.open(lesson, { target: page.target, onServer: sandbox !== undefined, onElsewhere: () => first.stop() });

@@ -2,7 +2,8 @@
 import { mount } from "svelte";
 import { usesRealImages } from "../session/real-images";
 import { breath } from "../../../shared/async/yield";
-import { DrydockError } from "../../../shared/errors";
+import { DrydockError, translateError } from "../../../shared/errors";
+import { t } from "../../../shared/i18n/translate";
 import { courseOf } from "../../../course/format/lesson-address";
 import { RunningCommands } from "../../../course/runner/running-commands";
 import { openPreview } from "../../../sandbox/preview/open";
@@ -91,8 +92,10 @@ export async function showLesson(
             terminals: () => workbench.terminals.memory,
             from: machineStart.point,
             amend: handIns.forCheckpoint,
-            onProblem: ({ message, advice }) =>
-                notices.problem(message, advice, { label: "Checkpoints", run: () => void workbench.kept?.open() }),
+            onProblem: error => {
+                const { message, advice } = translateError(error);
+                notices.problem(message, advice, { label: t("Checkpoints"), run: () => void workbench.kept?.open() });
+            },
         });
     keeper?.follow(first);
     const course = createCourseMenu(site.lessons, site.progress, presentId);
