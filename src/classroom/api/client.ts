@@ -1,10 +1,11 @@
 /** Calls a class server. It does not retry: the caller knows what is still worth sending. */
 import * as v from "valibot";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { feedMessageSchema, type FeedMessage, type Revisions } from "./feed";
 import { ALIVE_SECONDS, LIMITS } from "./limits";
 import { aboutSchema, PROTOCOL, type About } from "./model";
-import { refusalSchema } from "./refusals";
+import { refusalSchema, refusedWith } from "./refusals";
 import {
     CLASS_HEADER,
     CLASS_PATH,
@@ -32,8 +33,8 @@ const TIMEOUT_MS = (LIMITS.bodySeconds + 10) * 1_000;
 const unreachable = (cause: unknown) =>
     new DrydockError(
         "class.unreachable",
-        "The class server cannot be reached.",
-        "Check that it is running, and that this computer is on its network.",
+        msg("The class server cannot be reached."),
+        msg("Check that it is running, and that this computer is on its network."),
         { cause },
     );
 
@@ -66,19 +67,20 @@ async function guarded<T>(
 /** A proxy refuses with a page of its own. That concerns one request, so it must not look like an outage. */
 function tooLarge(body: string, limit: number): DrydockError {
     const own = v.safeParse(v.pipe(v.string(), v.parseJson(), refusalSchema), body);
-    if (own.success) return new DrydockError("class.too-large", own.output.message, own.output.advice);
+    if (own.success) return refusedWith({ ...own.output, code: "class.too-large" });
     return new DrydockError(
         "class.too-large",
-        "The proxy in front of the class server refused an upload as too large.",
-        `Your work stays in this browser. Ask whoever runs the server to allow requests of ${limit >> 20} MB.`,
+        msg("The proxy in front of the class server refused an upload as too large."),
+        msg("Your work stays in this browser. Ask whoever runs the server to allow requests of {limit} MB.", {
+            limit: limit >> 20,
+        }),
     );
 }
 
 async function accepted(response: Response, limit: number = LIMITS.saveBytes): Promise<Response> {
     if (response.ok) return response;
     if (response.status === 413) throw tooLarge(await response.text(), limit);
-    const { code, message, advice } = v.parse(refusalSchema, await response.json());
-    throw new DrydockError(code, message, advice);
+    throw refusedWith(v.parse(refusalSchema, await response.json()));
 }
 
 /** About the main class, unless the server has one with `classId`. Rejects with "class.unreachable" or "class.other-release". */
@@ -95,8 +97,8 @@ export function fetchAbout(
         if (v.parse(v.pick(aboutSchema, ["protocol"]), about).protocol !== PROTOCOL)
             throw new DrydockError(
                 "class.other-release",
-                "The class server runs another version of Drydock than this page.",
-                "Reload the page.",
+                msg("The class server runs another version of Drydock than this page."),
+                msg("Reload the page."),
             );
         return v.parse(aboutSchema, about);
     });

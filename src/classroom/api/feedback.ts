@@ -1,7 +1,9 @@
 /** What a student gets of a mark that staff have released, in the page and as a file. */
 import * as v from "valibot";
-import { itemResultSchema, STATUS_WORDS } from "../../course/project/results";
-import { plural } from "../../shared/text/plural";
+import { msg, type Message } from "../../shared/i18n/message";
+import { storedText } from "../../shared/i18n/stored-text";
+import { t, translate } from "../../shared/i18n/translate";
+import { itemResultSchema, type ItemResult } from "../../course/project/results";
 
 export const commentSchema = v.object({
     text: v.string(),
@@ -10,6 +12,10 @@ export const commentSchema = v.object({
     at: v.optional(v.object({ path: v.string(), line: v.number() })),
 });
 export type Comment = v.InferOutput<typeof commentSchema>;
+
+/** `message`: for `storedText`, where the text is ours and not the staff's. */
+const shownCommentSchema = v.object({ ...commentSchema.entries, message: v.optional(v.unknown()) });
+export type ShownComment = v.InferOutput<typeof shownCommentSchema>;
 
 export const feedbackSchema = v.object({
     title: v.string(),
@@ -22,25 +28,47 @@ export const feedbackSchema = v.object({
             possible: v.number(),
             /** Of a project's test. */
             result: v.optional(itemResultSchema),
-            comments: v.array(commentSchema),
+            comments: v.array(shownCommentSchema),
         }),
     ),
     /** Sentences on lateness, adjustments and the run. */
     notes: v.array(v.string()),
+    /** For `storedText`: the messages of the first notes. */
+    noteTexts: v.optional(v.array(v.unknown())),
 });
 export type Feedback = v.InferOutput<typeof feedbackSchema>;
 
-export const commentWords = ({ text, deduction, at }: Comment): string =>
-    `${at ? `${at.path}, line ${at.line}: ` : ""}${text}${deduction ? ` (−${plural(deduction, "point")})` : ""}`;
+export const feedbackNotes = ({ notes, noteTexts }: Feedback): string[] =>
+    notes.map((note, index) => translate(storedText(noteTexts?.[index], note)));
+
+export function commentWords({ text, message, deduction, at }: ShownComment): string {
+    const said = storedText(message, text);
+    const comment = at ? msg("{path}, line {line}: {comment}", { path: at.path, line: at.line, comment: said }) : said;
+    return deduction
+        ? t("{comment} (−{points, plural, one {# point} other {# points}})", { comment, points: deduction })
+        : translate(comment);
+}
+
+const STATUSES: Record<ItemResult["status"], Message> = {
+    passed: msg("passed", undefined, "a test"),
+    failed: msg("failed", undefined, "a test"),
+    "not-run": msg("not run", undefined, "a test"),
+    review: msg("needs review", undefined, "a test"),
+};
 
 const indented = (text: string, spaces: number): string => text.replace(/^/gm, " ".repeat(spaces));
 
-export function feedbackText({ title, points, possible, items, notes }: Feedback): string {
+export function feedbackText(feedback: Feedback): string {
+    const { title, points, possible, items } = feedback;
     const lines = items.flatMap(({ result, comments, ...item }) => [
         "",
-        `${item.title}: ${item.points} of ${item.possible}${result ? `, ${STATUS_WORDS[result.status]}` : ""}`,
+        `${item.title}: ${t("{points, number} of {possible, number}", { points: item.points, possible: item.possible })}${result ? `, ${translate(STATUSES[result.status])}` : ""}`,
         ...[result?.why ?? [], ...comments.map(commentWords)].flat().map(text => indented(text, 2)),
         ...(result?.log ? [indented(result.log.trimEnd(), 6)] : []),
     ]);
-    return [`${title}: ${points} of ${plural(possible, "point")}`, ...notes, ...lines, ""].join("\n");
+    const total = t("{earned, number} of {possible, plural, one {# point} other {# points}}", {
+        earned: points,
+        possible,
+    });
+    return [`${title}: ${total}`, ...feedbackNotes(feedback), ...lines, ""].join("\n");
 }

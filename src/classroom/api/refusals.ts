@@ -1,5 +1,7 @@
 /** How the class server refuses a request. The body is a DrydockError's three fields, in words for the user. */
 import * as v from "valibot";
+import { DrydockError } from "../../shared/errors";
+import { storedText } from "../../shared/i18n/stored-text";
 
 /** HTTP status by error code. */
 export const REFUSALS = {
@@ -37,7 +39,18 @@ export const REFUSALS = {
 
 export type RefusalCode = keyof typeof REFUSALS;
 
-export const refusalSchema = v.object({ code: v.string(), message: v.string(), advice: v.string() });
+export const refusalSchema = v.object({
+    code: v.string(),
+    message: v.string(),
+    advice: v.string(),
+    /** For a student's page, which translates them. Older servers send none. */
+    texts: v.fallback(v.optional(v.object({ message: v.unknown(), advice: v.unknown() })), undefined),
+});
+export type Refusal = v.InferOutput<typeof refusalSchema>;
+
+/** A text that is malformed, or does not say what the English says, gives way to the English. */
+export const refusedWith = ({ code, message, advice, texts }: Refusal): DrydockError =>
+    new DrydockError(code, storedText(texts?.message, message), storedText(texts?.advice, advice));
 
 const TEMPORARY: readonly string[] = [
     "class.unreachable",

@@ -132,7 +132,13 @@ export const fileOutcomeSchema = v.variant("status", [
      */
     v.object({ status: v.literal("conflict"), path: filePath, revision }),
     /** Over the quota, or not a valid name or content. Sending it again does not help until files are deleted. */
-    v.object({ status: v.literal("refused"), path: filePath, reason: v.string() }),
+    v.object({
+        status: v.literal("refused"),
+        path: filePath,
+        reason: v.string(),
+        /** The reason, for `storedText`. */
+        text: v.optional(v.unknown()),
+    }),
 ]);
 export type FileOutcome = v.InferOutput<typeof fileOutcomeSchema>;
 

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { encodeText, fromBase64, readAll, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { recordingSchema, type Recording } from "../hand-in/recording";
 import { written } from "../../course/format/packaging/written-content";
 import { isPath } from "../../course/workspace/saved-files";
@@ -104,8 +105,8 @@ export async function writeBackup({ createdAt, seed, lessons, drafts = [], pract
     if (json.size > BACKUP_LIMIT)
         throw new DrydockError(
             "backup.too-large",
-            `Your files take more than ${BACKUP_LIMIT / 1e6} MB, which is the limit of a backup.`,
-            "Remove large files from your workspaces and drafts, then try again.",
+            msg("Your files take more than {limit} MB, which is the limit of a backup.", { limit: BACKUP_LIMIT / 1e6 }),
+            msg("Remove large files from your workspaces and drafts, then try again."),
         );
     return new Response(json.stream().pipeThrough(new CompressionStream("gzip"))).blob();
 }
@@ -120,8 +121,8 @@ export async function readBackup(file: Blob, limit = BACKUP_LIMIT): Promise<Back
     if (value.version > VERSION)
         throw new DrydockError(
             "backup.newer",
-            "A newer version of Drydock saved this backup.",
-            "Restore it on the site where you saved it, or ask your instructor to update this one.",
+            msg("A newer version of Drydock saved this backup."),
+            msg("Restore it on the site where you saved it, or ask your instructor to update this one."),
         );
     try {
         const { createdAt, seed, lessons, drafts, practice } = v.parse(backupSchema, value);
@@ -184,22 +185,22 @@ function parseJson(bytes: Bytes): unknown {
 const tooLarge = (limit: number): DrydockError =>
     new DrydockError(
         "backup.too-large",
-        `This file holds more than ${limit / 1e6} MB, which is the limit of a backup.`,
-        `Choose a file that ends in ${BACKUP_ENDING}. Nothing has changed.`,
+        msg("This file holds more than {limit} MB, which is the limit of a backup.", { limit: limit / 1e6 }),
+        msg("Choose a file that ends in {ending}. Nothing has changed.", { ending: BACKUP_ENDING }),
     );
 
 const notABackup = (cause?: unknown): DrydockError =>
     new DrydockError(
         "backup.not-a-backup",
-        "This file is not a Drydock backup.",
-        `Choose a file that ends in ${BACKUP_ENDING}. Nothing has changed.`,
+        msg("This file is not a Drydock backup."),
+        msg("Choose a file that ends in {ending}. Nothing has changed.", { ending: BACKUP_ENDING }),
         { cause },
     );
 
 const damaged = (cause: unknown): DrydockError =>
     new DrydockError(
         "backup.damaged",
-        "This backup is damaged or incomplete.",
-        "Use an unedited copy of the file, or an earlier backup. Nothing has changed.",
+        msg("This backup is damaged or incomplete."),
+        msg("Use an unedited copy of the file, or an earlier backup. Nothing has changed."),
         { cause },
     );

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { entrySchema, HISTORY_FORMAT } from "../../course/practice/history";
 import type { HistoryStore } from "../../course/practice/saved-history";
 import { asDrydockError, DrydockError } from "../../shared/errors";
+import { msg, type Message } from "../../shared/i18n/message";
 
 export interface RestoredPractice {
     /** How many attempts were added. */
@@ -26,22 +27,28 @@ export async function restorePractice(
     history: Pick<HistoryStore, "merge">,
 ): Promise<RestoredPractice> {
     if (v.is(newerSchema, practice))
-        return { attempts: 0, problem: unreadable("newer", "A newer version of Drydock saved the practice history.") };
+        return {
+            attempts: 0,
+            problem: unreadable("newer", msg("A newer version of Drydock saved the practice history.")),
+        };
     const listed = v.is(readableSchema, practice) ? practice.entries : undefined;
     const entries = listed?.filter(entry => v.is(entrySchema, entry)) ?? [];
     try {
         const attempts = await history.merge(entries);
         return entries.length === listed?.length
             ? { attempts }
-            : { attempts, problem: unreadable("damaged", "Part of the practice history in the backup is damaged.") };
+            : {
+                  attempts,
+                  problem: unreadable("damaged", msg("Part of the practice history in the backup is damaged.")),
+              };
     } catch (thrown) {
-        const message = "The browser could not store the practice history.";
+        const message = msg("The browser could not store the practice history.");
         return {
             attempts: 0,
-            problem: asDrydockError(thrown, "backup.not-restored", message, "Restore the backup again."),
+            problem: asDrydockError(thrown, "backup.not-restored", message, msg("Restore the backup again.")),
         };
     }
 }
 
-const unreadable = (why: "damaged" | "newer", message: string): DrydockError =>
-    new DrydockError(`backup.practice-${why}`, message, "Everything readable is restored. Keep the backup file.");
+const unreadable = (why: "damaged" | "newer", message: Message): DrydockError =>
+    new DrydockError(`backup.practice-${why}`, message, msg("Everything readable is restored. Keep the backup file."));

@@ -4,6 +4,7 @@ import { lastPassed, mergeProgress, recordOf, versionsOf } from "../../course/ru
 import { countPassed, readVersions } from "../hand-in/read-versions";
 import { SavedRecordings } from "../hand-in/recorder/saved-recordings";
 import type { Storage } from "../../shared/storage/memory";
+import { msg } from "../../shared/i18n/message";
 import { isLessonId, type Backup, type Files, type LessonBackup } from "./backup-file";
 import { lessonBackup } from "./create-backup";
 import { mergeFiles, type Conflict } from "./merge-files";
@@ -58,8 +59,8 @@ export async function restoreBackup(backup: Backup, options: RestoreOptions): Pr
             restored.problem = asDrydockError(
                 thrown,
                 "backup.not-restored",
-                "The browser could not store this lesson.",
-                "Restore the backup again.",
+                msg("The browser could not store this lesson."),
+                msg("Restore the backup again."),
             );
         }
         lessons.push(restored);
@@ -123,15 +124,15 @@ async function restoreLesson(
 const newerHere = (): DrydockError =>
     new DrydockError(
         "backup.newer-here",
-        "A newer version of Drydock saved this lesson in this browser, so nothing was restored over it.",
-        "Reload the page to get the newer version, then restore the backup again.",
+        msg("A newer version of Drydock saved this lesson in this browser, so nothing was restored over it."),
+        msg("Reload the page to get the newer version, then restore the backup again."),
     );
 
 const unreadableInBackup = (why: "damaged" | "newer"): DrydockError =>
     new DrydockError(
         `backup.progress-${why}`,
         why === "newer"
-            ? "A newer version of Drydock saved this lesson's progress in the backup."
-            : "Part of this lesson's progress in the backup is damaged.",
-        "Its files and all readable progress are restored. Keep the backup file.",
+            ? msg("A newer version of Drydock saved this lesson's progress in the backup.")
+            : msg("Part of this lesson's progress in the backup is damaged."),
+        msg("Its files and all readable progress are restored. Keep the backup file."),
     );

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { encodeText, readAll, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { Transcript, type TranscriptEntry } from "../../course/runner/transcript";
 import { readBack, written } from "../../course/format/packaging/written-content";
 import { COUNT_LIMIT } from "../../course/workspace/workspace";
@@ -164,6 +165,9 @@ const newer = () =>
 const tooLarge = () =>
     new DrydockError(
         "hand-in.too-large",
-        `The hand-in is larger than ${HAND_IN_LIMIT >> 20} MiB, or ${HAND_IN_UNPACKED_LIMIT >> 20} MiB uncompressed.`,
-        "Delete large files from the workspace, or hand in one lesson at a time.",
+        msg("The hand-in is larger than {limit} MiB, or {unpacked} MiB uncompressed.", {
+            limit: HAND_IN_LIMIT >> 20,
+            unpacked: HAND_IN_UNPACKED_LIMIT >> 20,
+        }),
+        msg("Delete large files from the workspace, or hand in one lesson at a time."),
     );

@@ -1,7 +1,8 @@
 /** Shows a page's terminal to the class or a section, and resumes after a lost connection. */
 import { Lifetime } from "../../../shared/async/lifetime";
-import { DrydockError, messageOf } from "../../../shared/errors";
+import { DrydockError, messageOf, textWithAdviceOf } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
+import { translate } from "../../../shared/i18n/translate";
 import { isTemporary } from "../refusals";
 import type { TerminalMessage, ToPresenter } from "./protocol";
 import { ScreenSender } from "./screen-sender";
@@ -55,7 +56,7 @@ export class Presenter extends Store<PresenterState> {
             if (isOver) return;
             if (!(thrown instanceof DrydockError)) this.stop(messageOf(thrown));
             else if (isTemporary(thrown.code)) retry();
-            else this.stop(`${thrown.message} ${thrown.advice}`);
+            else this.stop(translate(textWithAdviceOf(thrown)));
         }
     }
 

@@ -2,6 +2,8 @@
 import * as v from "valibot";
 import { encodeText, toBase64 } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
+import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
+import { storedText } from "../../../shared/i18n/stored-text";
 import { fitRecording } from "../fit-recording";
 import { LIMITS } from "../limits";
 import { isTemporary } from "../refusals";
@@ -125,7 +127,7 @@ async function pushFiles({ client, ledger, work, signal }: Exchange, agreed: Agr
         .filter(({ path, digest }) => digest !== agreed.files.get(path)?.digest || agreed.unconfirmed.has(path))
         .sort((one, other) => Number(one.bytes !== undefined) - Number(other.bytes !== undefined));
     const unnamable = changes.find(({ path }) => !v.is(filePath, path));
-    if (unnamable) pushed.refusal ??= fileRefused(unnamable.path, "Its path is too long.");
+    if (unnamable) pushed.refusal ??= fileRefused(unnamable.path, msg("Its path is too long."));
     const sizeOf = ({ path, bytes }: (typeof changes)[number]) => 200 + 6 * path.length + 1.34 * (bytes?.length ?? 0);
     const sendable = changes.filter(({ path }) => v.is(filePath, path));
     const send = async (batch: typeof sendable): Promise<void> => {
@@ -151,9 +153,9 @@ async function pushFiles({ client, ledger, work, signal }: Exchange, agreed: Agr
         });
         pushed.diverged ||= outcomes.some(({ status }) => status === "conflict");
         const refused = outcomes.find(outcome => outcome.status === "refused");
-        if (refused) pushed.refusal ??= fileRefused(refused.path, refused.reason);
+        if (refused) pushed.refusal ??= fileRefused(refused.path, storedText(refused.text, refused.reason));
     };
-    await sendEach(batches(sendable, LIMITS.filesPerRequest, sizeOf), send, ({ message, advice }, file) => {
+    await sendEach(batches(sendable, LIMITS.filesPerRequest, sizeOf), send, ({ texts: { message, advice } }, file) => {
         pushed.refusal ??= fileRefused(file!.path, message, advice);
     });
 }
@@ -175,5 +177,13 @@ async function pushRecordings(
     }
 }
 
-const fileRefused = (path: string, reason: string, advice = "The file stays in this browser.") =>
-    new DrydockError("class.file-refused", `The class server did not save "${path}". ${reason}`, advice);
+const fileRefused = (
+    path: string,
+    reason: Translatable,
+    advice: Translatable = msg("The file stays in this browser."),
+): DrydockError =>
+    new DrydockError(
+        "class.file-refused",
+        sentences(msg('The class server did not save "{path}".', { path }), reason),
+        advice,
+    );

@@ -6,6 +6,7 @@ import { encodeText } from "../../../shared/bytes/bytes";
 import { asDrydockError, type DrydockError } from "../../../shared/errors";
 import { Lifetime, type Stop } from "../../../shared/async/lifetime";
 import { Store } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import { lessonId } from "../fields";
 import type { ParsedRequest } from "../routes";
 import { filesOf } from "../../../course/format/file-tree";
@@ -227,6 +228,6 @@ const asProblem = (thrown: unknown): DrydockError =>
     asDrydockError(
         thrown,
         "class.storage",
-        "Your work could not be sent, because the browser's storage failed.",
-        "Reload the page. If that does not help, free space on this computer.",
+        msg("Your work could not be sent, because the browser's storage failed."),
+        msg("Reload the page. If that does not help, free space on this computer."),
     );

@@ -1,6 +1,7 @@
+import { msg, type Message } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import type { RubricRun } from "../../../course/project/results";
-import { plural } from "../../../shared/text/plural";
-import type { Comment, Feedback } from "../../api/feedback";
+import type { Comment, Feedback, ShownComment } from "../../api/feedback";
 import type { Outline } from "../../outline/outline";
 import type { Assessment } from "./assessment";
 import type { LessonMark, StepMark } from "./mark";
@@ -12,8 +13,10 @@ export interface Explanations {
     assessment: Assessment | undefined;
 }
 
-const decisionsOn = ({ override, copy }: StepMark): Comment[] =>
-    override ? [{ text: override.note }] : copy === "refused" ? [{ text: "Not accepted as your own work." }] : [];
+const NOT_OWN = msg("Not accepted as your own work.");
+
+const decisionsOn = ({ override, copy }: StepMark): ShownComment[] =>
+    override ? [{ text: override.note }] : copy === "refused" ? [{ text: inEnglish(NOT_OWN), message: NOT_OWN }] : [];
 
 export function feedbackOf(
     { title }: Outline,
@@ -29,14 +32,31 @@ export function feedbackOf(
         result: results.get(step.id),
         comments: [...(written.get(step.id) ?? []), ...decisionsOn(step)],
     }));
-    const notes = [
-        ...(latePenalty ? [`Late: ${Math.min(100, latePenalty)} % of the points below are deducted.`] : []),
-        ...(adjustment
-            ? [
-                  `${plural(Math.abs(adjustment.points), "point")} ${adjustment.points < 0 ? "deducted" : "added"} for you: ${adjustment.note}`,
-              ]
-            : []),
-        ...(run?.notes ?? []),
-    ];
-    return { title, points, possible, items, notes };
+    const noteTexts: Message[] = [];
+    if (latePenalty)
+        noteTexts.push(
+            msg("Late: {percent, number} % of the points below are deducted.", { percent: Math.min(100, latePenalty) }),
+        );
+    if (adjustment) {
+        const { points: change, note } = adjustment;
+        noteTexts.push(
+            change < 0
+                ? msg("{points, plural, one {# point} other {# points}} deducted for you: {note}", {
+                      points: -change,
+                      note,
+                  })
+                : msg("{points, plural, one {# point} other {# points}} added for you: {note}", {
+                      points: change,
+                      note,
+                  }),
+        );
+    }
+    return {
+        title,
+        points,
+        possible,
+        items,
+        notes: [...noteTexts.map(text => inEnglish(text)), ...(run?.notes ?? [])],
+        noteTexts,
+    };
 }

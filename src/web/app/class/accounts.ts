@@ -4,6 +4,7 @@ import { toHex } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { chosenProfile, isProfile, PROFILE_KEY } from "../../../shared/browser/profile";
 import { siteStorage } from "../../../shared/browser/site";
+import { msg } from "../../../shared/i18n/message";
 import { randomToken } from "../../../classroom/api/codes";
 import type { About, StudentView } from "../../../classroom/api/model";
 
@@ -74,8 +75,8 @@ function change<T>(edit: (record: AccountsRecord) => T): T {
     } catch (thrown) {
         throw new DrydockError(
             "class.no-storage",
-            "The browser does not let this page store who is signed in.",
-            "Allow this site to store data, then try again.",
+            msg("The browser does not let this page store who is signed in."),
+            msg("Allow this site to store data, then try again."),
             { cause: thrown },
         );
     }

@@ -1,5 +1,6 @@
 import type { Sync, SyncParts } from "../../../classroom/api/sync/sync";
-import { DrydockError } from "../../../shared/errors";
+import { DrydockError, textOf } from "../../../shared/errors";
+import { msg, sentences } from "../../../shared/i18n/message";
 import type { ExamActions } from "../../ui/class/classroom";
 import type { Presence } from "./presence";
 
@@ -23,8 +24,8 @@ export function examActions({ client, save }: ExamParts, sync: Sync, presence: P
             if (blocked)
                 throw new DrydockError(
                     blocked.code,
-                    `Your latest work is not saved yet, so the exam is still running. ${blocked.message}`,
-                    "Try again, or tell your instructor.",
+                    sentences(msg("Your latest work is not saved yet, so the exam is still running."), textOf(blocked)),
+                    msg("Try again, or tell your instructor."),
                     { cause: blocked },
                 );
             presence.adopt((await client.call("exam/finish", { exam })).view);

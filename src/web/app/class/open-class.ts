@@ -7,6 +7,7 @@ import { joinCodeIn } from "../../../classroom/api/codes";
 import { savedHistory } from "../../../course/practice/saved-history";
 import { keptTranscripts } from "../../../shared/storage/saved-transcripts";
 import type { OpenedStorage } from "../../../shared/storage/open";
+import { t } from "../../../shared/i18n/translate";
 import { START_ADDRESS } from "../../ui/routes/address";
 import ClassDialogs from "../../ui/class/ClassDialogs.svelte";
 import { ClassView } from "../../ui/class/class-view.svelte";
@@ -90,8 +91,8 @@ export async function openClass({
         staffTyping: terminal => view?.desk?.staffTyping(terminal) ?? [],
         onConflict: (path, copy) =>
             notices.problem(
-                `You changed "${path}" both here and on another computer.`,
-                `The other computer's version is now in "${copy}". Compare them, then delete that file.`,
+                t('You changed "{path}" both here and on another computer.', { path }),
+                t('The other computer\'s version is now in "{copy}". Compare them, then delete that file.', { copy }),
             ),
     });
     acceptLaunch();

@@ -15,6 +15,7 @@ import type { Lesson } from "../../../course/format/lesson";
 import type { Transcript } from "../../../course/runner/transcript";
 import { KeptValues } from "../../../shared/storage/saved-values";
 import type { ProgressStore } from "../../../shared/storage/stores";
+import { msg } from "../../../shared/i18n/message";
 import type { CheckReport, Classroom, ClassState, GuestWork, JoinAs } from "../../ui/class/classroom";
 import { setStudentSeed, studentSeed } from "../lesson/student";
 import * as accounts from "./accounts";
@@ -239,7 +240,7 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
 
     #signedIn(): Member {
         if (this.#member) return this.#member;
-        throw new DrydockError("class.signed-out", "You are not signed in.", "Join the class first.");
+        throw new DrydockError("class.signed-out", msg("You are not signed in."), msg("Join the class first."));
     }
 
     #client(classId: string, credential?: string): ClassClient {

@@ -1,6 +1,7 @@
 /** Tells the server which step the student is on. Its responses bring assignments, overrides and the place in the queue. */
 import { asDrydockError, type DrydockError } from "../../../shared/errors";
 import { Signal, Store } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import type { ClassClient } from "../../../classroom/api/client";
 import { PRESENCE_SECONDS } from "../../../classroom/api/limits";
 import type { StudentView } from "../../../classroom/api/model";
@@ -98,8 +99,8 @@ export class Presence extends Store<PresenceState> {
         } catch (thrown) {
             if (request !== this.#requests || this.#stopped.signal.aborted) return;
             const late = [
-                "The class server is not responding.",
-                "Check that this computer is on its network.",
+                msg("The class server is not responding."),
+                msg("Check that this computer is on its network."),
             ] as const;
             this.set({ ...this.state, error: asDrydockError(thrown, "class.unreachable", ...late) });
         }

@@ -1,5 +1,7 @@
 <!-- A button that asks again, in place. -->
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
+
     interface Props {
         label: string;
         /** What it acts on, for screen readers, where several have the same label. */
@@ -31,7 +33,7 @@
         <div class="form-row asking">
             <p role="alert">{warning}</p>
             <button class="button danger" onclick={() => answer(true)}>{confirm}</button>
-            <button class="button" onclick={() => answer(false)}>Cancel</button>
+            <button class="button" onclick={() => answer(false)}>{t("Cancel")}</button>
         </div>
     {/if}
 </div>

@@ -1,6 +1,8 @@
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import { addressOf, addressOfExam } from "../routes/address";
-    import { plural } from "../common/format";
+    import Rich from "../translation/Rich.svelte";
     import { getClassView } from "./class-view.svelte";
     import { examStatus } from "./exams/words";
     import { dueWords } from "./words";
@@ -9,10 +11,14 @@
     const now = $derived(view.member?.view?.now ?? 0);
 </script>
 
-<ul aria-label="Assigned lessons">
+{#snippet bdi(text: string)}<bdi>{text}</bdi>{/snippet}
+
+<ul aria-label={t("Assigned lessons")}>
     {#each view.exams.all as exam (exam.id)}
         <li>
-            <a href={addressOfExam(exam.id)} onclick={() => view.close()}>Exam: <bdi>{exam.title}</bdi></a>
+            <a href={addressOfExam(exam.id)} onclick={() => view.close()}
+                ><Rich text={msg("Exam: <bdi>{title}</bdi>", { title: exam.title })} {bdi} /></a
+            >
             <span>{examStatus(exam, view.exams.now)}</span>
         </li>
     {/each}
@@ -20,7 +26,14 @@
         {@const isDone = steps !== undefined && steps.passed === steps.all}
         <li>
             <a href={addressOf(lesson)} onclick={() => view.close()}>{title}</a>
-            {#if steps}<span>{isDone ? "finished" : `${steps.passed} of ${plural(steps.all, "step")}`}</span>{/if}
+            {#if steps}<span
+                    >{isDone
+                        ? t("finished", undefined, "a lesson")
+                        : t("{passed} of {steps, plural, one {# step} other {# steps}}", {
+                              passed: steps.passed,
+                              steps: steps.all,
+                          })}</span
+                >{/if}
             <span class:overdue={!isDone && due !== null && due < now}>{dueWords(due, now)}</span>
         </li>
     {/each}

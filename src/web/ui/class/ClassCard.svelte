@@ -1,4 +1,7 @@
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
+    import Rich from "../translation/Rich.svelte";
     import Assignments from "./Assignments.svelte";
     import { getClassView } from "./class-view.svelte";
     import { statusWords } from "./words";
@@ -7,28 +10,35 @@
     const { member, about } = $derived(view);
 </script>
 
-<section aria-label="Your class">
+{#snippet bdi(text: string)}<bdi>{text}</bdi>{/snippet}
+
+<section aria-label={t("Your class")}>
     <div class="head">
         <div class="words">
             {#if member}
-                <h2><bdi>{about?.title ?? "Your class"}</bdi></h2>
-                <p>Signed in as <bdi>{member.name}</bdi>. {statusWords(member.status).long}</p>
-            {:else}
-                <h2>This site runs a class</h2>
+                <h2><bdi>{about?.title ?? t("Your class")}</bdi></h2>
                 <p>
-                    Join to save your work on the class server and show it to your instructor. Until then, none is sent.
+                    <Rich text={msg("Signed in as <bdi>{name}</bdi>.", { name: member.name })} {bdi} />
+                    {statusWords(member.status).long}
+                </p>
+            {:else}
+                <h2>{t("This site runs a class")}</h2>
+                <p>
+                    {t(
+                        "Join to save your work on the class server and show it to your instructor. Until then, none is sent.",
+                    )}
                 </p>
             {/if}
         </div>
         <button class="button" class:primary={!member} onclick={() => view.open()}
             >{!member
-                ? "Join or sign in"
+                ? t("Join or sign in")
                 : member.personalCode
-                  ? "Personal code and sign-out"
-                  : "Class and sign-out"}</button
+                  ? t("Personal code and sign-out")
+                  : t("Class and sign-out")}</button
         >
     </div>
-    {#if view.hasAssignments}<Assignments />{:else if member?.view}<p>Nothing is assigned yet.</p>{/if}
+    {#if view.hasAssignments}<Assignments />{:else if member?.view}<p>{t("Nothing is assigned yet.")}</p>{/if}
 </section>
 
 <style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import Modal from "../forms/Modal.svelte";
     import { getClassView } from "./class-view.svelte";
     import ExamWatch from "./exams/ExamWatch.svelte";
@@ -18,15 +19,17 @@
 
 <ExamWatch />
 {#if dialog && !member}
-    <Modal title={about ? `Join ${about.title}` : "Join the class"} {onclose}><SignInPanel /></Modal>
+    <Modal title={about ? t("Join {title}", { title: about.title }) : t("Join the class")} {onclose}
+        ><SignInPanel /></Modal
+    >
 {:else if dialog?.kind === "hand"}
-    <Modal title="Ask your instructor for help" {onclose}><HandForm /></Modal>
+    <Modal title={t("Ask your instructor for help")} {onclose}><HandForm /></Modal>
 {:else if dialog?.kind === "messages" && member}
-    <Modal title="Messages" {onclose}><InboxPanel {member} /></Modal>
+    <Modal title={t("Messages")} {onclose}><InboxPanel {member} /></Modal>
 {:else if dialog?.kind === "report"}
-    <Modal title="Tell your instructor about this check" {onclose}><ReportForm check={dialog.check} /></Modal>
+    <Modal title={t("Tell your instructor about this check")} {onclose}><ReportForm check={dialog.check} /></Modal>
 {:else if dialog && member && !member.codeSaved && member.status.kind !== "ended"}
-    <Modal title="Write down your personal code" {onclose}><PersonalCode {member} /></Modal>
+    <Modal title={t("Write down your personal code")} {onclose}><PersonalCode {member} /></Modal>
 {:else if dialog && member}
-    <Modal title={about?.title ?? "Your class"} {onclose}><MemberPanel {member} /></Modal>
+    <Modal title={about?.title ?? t("Your class")} {onclose}><MemberPanel {member} /></Modal>
 {/if}

@@ -1,6 +1,9 @@
 <!-- Below the header of every page: who is watching or asks to, the terminal that is presented, and unread messages. -->
 <script lang="ts">
-    import { plural } from "../common/format";
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
+    import type { SharingState } from "../../../classroom/api/live/sharing";
+    import Rich from "../translation/Rich.svelte";
     import { getClassView } from "./class-view.svelte";
 
     /** Characters of a message. The dialog has the rest. */
@@ -9,12 +12,23 @@
     const view = getClassView();
     const { member, sharing, desk, presenter, presenting, presentation } = $derived(view);
     const actions = $derived(member?.link.sharing);
-    const audience = $derived(presenter?.section ? `Section ${presenter.section}` : "The class");
+    const section = $derived(presenter?.section);
     const unread = $derived(
         [...(member?.inbox.messages ?? []), ...(member?.inbox.announcements ?? [])]
             .filter(({ staff, isRead }) => staff !== null && !isRead)
             .sort((one, other) => other.at - one.at),
     );
+
+    function watching({ staff, stage, isHere }: SharingState): Message {
+        if (stage === "asked")
+            return msg("<bdi>{staff}</bdi> asks to watch your terminal and your open file.", { staff });
+        if (!isHere) return msg("<bdi>{staff}</bdi> is watching your terminal in another tab or browser.", { staff });
+        if (stage === "watching")
+            return msg("<bdi>{staff}</bdi> is watching your terminal and your open file.", { staff });
+        return stage === "asked-to-type"
+            ? msg("<bdi>{staff}</bdi> is watching, and asks to type in your terminal.", { staff })
+            : msg("<bdi>{staff}</bdi> is watching, and can type in your terminal.", { staff });
+    }
 
     function excerpt(text: string): string {
         const line = text.replace(/^```.*$/gm, "").replace(/\s+/g, " ");
@@ -22,77 +36,93 @@
     }
 </script>
 
-<section aria-label="From your class" aria-live="polite">
+{#snippet bdi(text: string)}<bdi>{text}</bdi>{/snippet}
+
+<section aria-label={t("From your class")} aria-live="polite">
     {#if sharing && actions}
         <div class="watch">
             <p>
-                <b
-                    ><bdi>{sharing.staff}</bdi>
-                    {#if sharing.stage === "asked"}asks to watch your terminal and your open file.
-                    {:else if !sharing.isHere}is watching your terminal in another tab or browser.
-                    {:else if sharing.stage === "watching"}is watching your terminal and your open file.
-                    {:else if sharing.stage === "asked-to-type"}is watching, and asks to type in your terminal.
-                    {:else}is watching, and can type in your terminal.{/if}</b
-                >
+                <b><Rich text={watching(sharing)} {bdi} /></b>
                 {#if sharing.stage === "asked"}
-                    {desk ? "That includes the terminal's earlier output." : "Open a lesson to allow it."}
+                    {desk ? t("That includes the terminal's earlier output.") : t("Open a lesson to allow it.")}
                 {:else if sharing.stage === "asked-to-type" && sharing.isHere && !desk?.isInLesson}
-                    Return to your lesson to allow it.
+                    {t("Return to your lesson to allow it.")}
                 {/if}
             </p>
             {#if sharing.stage === "asked"}
                 {#if desk}
-                    <button class="button primary" onclick={() => actions.allowWatching(desk)}>Allow watching</button>
+                    <button class="button primary" onclick={() => actions.allowWatching(desk)}
+                        >{t("Allow watching")}</button
+                    >
                 {/if}
-                <button class="button" onclick={() => actions.stopWatching()}>Decline</button>
+                <button class="button" onclick={() => actions.stopWatching()}>{t("Decline")}</button>
             {:else}
                 {#if sharing.stage === "asked-to-type" && sharing.isHere}
                     {#if desk?.isInLesson}<button class="button primary" onclick={() => actions.allowTyping()}
-                            >Allow typing</button
+                            >{t("Allow typing")}</button
                         >{/if}
-                    <button class="button" onclick={() => actions.stopTyping()}>Decline</button>
+                    <button class="button" onclick={() => actions.stopTyping()}>{t("Decline")}</button>
                 {:else if sharing.stage === "typing"}
-                    <button class="button" onclick={() => actions.stopTyping()}>Stop their typing</button>
+                    <button class="button" onclick={() => actions.stopTyping()}>{t("Stop their typing")}</button>
                 {/if}
-                <button class="button" onclick={() => actions.stopWatching()}>Stop sharing</button>
+                <button class="button" onclick={() => actions.stopWatching()}>{t("Stop sharing")}</button>
             {/if}
         </div>
     {/if}
     {#if presenter && presenting && desk}
         <div class:watch={presenting.kind !== "off"}>
             {#if presenting.kind === "off"}
-                <p><b>{audience} does not see this terminal.</b> {presenting.why ?? ""}</p>
+                <p>
+                    <b
+                        >{section
+                            ? t("Section {section} does not see this terminal.", { section })
+                            : t("The class does not see this terminal.")}</b
+                    >
+                    {presenting.why ?? ""}
+                </p>
                 <button class="button primary" onclick={() => presenter.start(desk)}
-                    >Show it to {presenter.section ?? "the class"}</button
+                    >{section ? t("Show it to {section}", { section }) : t("Show it to the class")}</button
                 >
             {:else}
                 <p>
                     <b
                         >{presenting.kind === "on"
-                            ? `${audience} sees this terminal.`
-                            : "Connecting to the class server…"}</b
+                            ? section
+                                ? t("Section {section} sees this terminal.", { section })
+                                : t("The class sees this terminal.")
+                            : t("Connecting to the class server…")}</b
                     >
                 </p>
-                <button class="button" onclick={() => presenter.stop()}>Stop showing</button>
+                <button class="button" onclick={() => presenter.stop()}>{t("Stop showing")}</button>
             {/if}
         </div>
     {/if}
     {#if presentation && view.hidesPresentation}
         <div>
-            <p><bdi>{presentation.name}</bdi> is showing a terminal.</p>
-            <button class="button" onclick={() => (view.hidesPresentation = false)}>Show it</button>
+            <p><Rich text={msg("<bdi>{name}</bdi> is showing a terminal.", { name: presentation.name })} {bdi} /></p>
+            <button class="button" onclick={() => (view.hidesPresentation = false)}
+                >{t("Show it", undefined, "a terminal")}</button
+            >
         </div>
     {:else if presentation}
-        <p class="visually-hidden">{presentation.name} is showing a terminal, beside yours.</p>
+        <p class="visually-hidden">{t("{name} is showing a terminal, beside yours.", { name: presentation.name })}</p>
     {/if}
     {#if unread[0] && view.dialog?.kind !== "messages"}
+        {@const staff = unread[0].staff ?? ""}
         <div>
             <p>
-                <b><bdi>{unread[0].staff}</bdi> {"section" in unread[0] ? "announces" : "writes"}:</b>
+                <b
+                    ><Rich
+                        text={"section" in unread[0]
+                            ? msg("<bdi>{staff}</bdi> announces:", { staff })
+                            : msg("<bdi>{staff}</bdi> writes:", { staff })}
+                        {bdi}
+                    /></b
+                >
                 <bdi>{excerpt(unread[0].text)}</bdi>
             </p>
             <button class="button" onclick={() => (view.dialog = { kind: "messages" })}
-                >Read {plural(unread.length, "message")}</button
+                >{t("Read {count, plural, one {# message} other {# messages}}", { count: unread.length })}</button
             >
         </div>
     {/if}

@@ -3,6 +3,7 @@
     import Hand from "@lucide/svelte/icons/hand";
     import MessageSquare from "@lucide/svelte/icons/message-square";
     import Users from "@lucide/svelte/icons/users";
+    import { t } from "../../../shared/i18n/translate";
     import { getClassView } from "./class-view.svelte";
     import Countdown from "./exams/Countdown.svelte";
 
@@ -18,8 +19,10 @@
     {#if inbox}
         <button
             class="button quiet messages"
-            aria-label="Messages{inbox.unread > 0 ? `: ${inbox.unread} unread` : ''}"
-            title="Messages"
+            aria-label={inbox.unread > 0
+                ? t("Messages: {count, plural, one {# unread} other {# unread}}", { count: inbox.unread })
+                : t("Messages")}
+            title={t("Messages")}
             onclick={() => (view.dialog = { kind: "messages" })}
             ><MessageSquare size={16} aria-hidden="true" />{inbox.unread || ""}</button
         >
@@ -27,23 +30,23 @@
     <button
         class="button quiet hand"
         class:raised={place !== null}
-        aria-label={place === null ? "Raise hand" : `Hand raised: number ${place} in the queue`}
-        title={place === null ? "Raise hand" : `Hand raised: number ${place} in the queue`}
+        aria-label={place === null ? t("Raise hand") : t("Hand raised: number {place} in the queue", { place })}
+        title={place === null ? t("Raise hand") : t("Hand raised: number {place} in the queue", { place })}
         onclick={() => (view.dialog = { kind: "hand" })}><Hand size={16} aria-hidden="true" />{place}</button
     >
     <button
         class="button quiet"
         class:in-exam={view.exams.running}
-        aria-label="Class: {member.name}"
-        title="Your class"
+        aria-label={t("Class: {name}", { name: member.name })}
+        title={t("Your class")}
         onclick={() => view.open()}
     >
         {#if isConnected}<Users size={16} aria-hidden="true" />{:else}<CloudOff size={16} aria-hidden="true" />{/if}
         <bdi class="words">{member.name}</bdi>
     </button>
 {:else}
-    <button class="button primary join" aria-label="Join class" onclick={() => view.open()}
-        ><Users size={15} aria-hidden="true" /><span class="words">Join class</span></button
+    <button class="button primary join" aria-label={t("Join class")} onclick={() => view.open()}
+        ><Users size={15} aria-hidden="true" /><span class="words">{t("Join class")}</span></button
     >
 {/if}
 

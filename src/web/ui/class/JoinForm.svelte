@@ -1,6 +1,7 @@
 <script lang="ts">
     import { onMount } from "svelte";
     import { DrydockError } from "../../../shared/errors";
+    import { t } from "../../../shared/i18n/translate";
     import { formatCode, normalizeCode } from "../../../classroom/api/codes";
     import { LIMITS } from "../../../classroom/api/limits";
     import type { RosterChoice } from "../../../classroom/api/model";
@@ -54,10 +55,10 @@
 </script>
 
 <form class="form" onsubmit={submission.submit(next)}>
-    <CodeField label="Join code" bind:value={code} />
+    <CodeField label={t("Join code")} bind:value={code} />
     {#if !fromRoster}
         <label class="form-field">
-            Your name
+            {t("Your name")}
             <input
                 class="form-input"
                 required
@@ -69,26 +70,32 @@
         </label>
     {:else if roster}
         <label class="form-field">
-            Your name
+            {t("Your name")}
             <select class="form-input" required bind:value={entry} {@attach focusAfterCode}>
-                <option value="">Choose your name</option>
+                <option value="">{t("Choose your name")}</option>
                 {#each roster as choice (choice.entry)}
                     <option value={choice.entry}>{choice.name}{choice.detail ? ` (${choice.detail})` : ""}</option>
                 {/each}
             </select>
         </label>
         <p class="form-note">
-            Names that have joined are not listed. If yours is missing, use your personal code or ask your instructor.
+            {t(
+                "Names that have joined are not listed. If yours is missing, use your personal code or ask your instructor.",
+            )}
         </p>
     {/if}
     {#if hasWork && !needsRoster}<GuestWorkChoice bind:work />{/if}
     <Problem text={submission.problem} />
     {#if name === takenName}
         <label class="form-choice"
-            ><input type="checkbox" bind:checked={isNamesake} />I am a different student with the same name</label
+            ><input type="checkbox" bind:checked={isNamesake} />{t(
+                "I am a different student with the same name",
+            )}</label
         >
     {/if}
     <div>
-        <button class="button primary" aria-disabled={submission.busy}>{needsRoster ? "Continue" : "Join"}</button>
+        <button class="button primary" aria-disabled={submission.busy}
+            >{needsRoster ? t("Continue") : t("Join", undefined, "button")}</button
+        >
     </div>
 </form>

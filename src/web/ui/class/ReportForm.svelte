@@ -1,4 +1,6 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
+    import { textsOf } from "../../../course/checks/outcome";
     import { LIMITS } from "../../../classroom/api/limits";
     import Problem from "../forms/Problem.svelte";
     import { Submission } from "../forms/submission.svelte";
@@ -23,21 +25,23 @@
 {#if isStored}
     <div class="form">
         <p role="status">
-            {#if status === "saved"}Your instructor has received your report.
-            {:else if status === "sending"}Sending your report…
-            {:else}Your report is stored in this browser, and is sent as soon as the class server is available.{/if}
+            {#if status === "saved"}{t("Your instructor has received your report.")}
+            {:else if status === "sending"}{t("Sending your report…")}
+            {:else}{t(
+                    "Your report is stored in this browser, and is sent as soon as the class server is available.",
+                )}{/if}
         </p>
         <div>
             <button class="button primary" onclick={() => view.close()} {@attach (done: HTMLElement) => done.focus()}
-                >Done</button
+                >{t("Done")}</button
             >
         </div>
     </div>
 {:else}
     <form class="form" onsubmit={submission.submit(send)}>
-        <p class="typed">The check said: <Sentence text={check.result.result.message} /></p>
+        <p class="typed">{t("The check said:")} <Sentence text={textsOf(check.result.result).message} /></p>
         <label class="form-field">
-            What did you do, and why should it pass?
+            {t("What did you do, and why should it pass?")}
             <textarea
                 {@attach warnIfUnsent}
                 class="form-input"
@@ -47,8 +51,10 @@
                 data-first
                 bind:value={message}></textarea>
         </label>
-        <p class="form-note">Your instructor gets this with what the check saw, and can count the step as passed.</p>
+        <p class="form-note">
+            {t("Your instructor gets this with what the check saw, and can count the step as passed.")}
+        </p>
         <Problem text={submission.problem} />
-        <div><button class="button primary" aria-disabled={submission.busy}>Send the report</button></div>
+        <div><button class="button primary" aria-disabled={submission.busy}>{t("Send the report")}</button></div>
     </form>
 {/if}

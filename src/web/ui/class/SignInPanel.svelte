@@ -1,5 +1,6 @@
 <script lang="ts">
     import { onMount } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import Problem from "../forms/Problem.svelte";
     import { Submission } from "../forms/submission.svelte";
     import Tabs from "../forms/Tabs.svelte";
@@ -9,10 +10,10 @@
 
     const view = getClassView();
     const loading = new Submission();
-    const tabs = [
-        ["join", "I am new here"],
-        ["resume", "I have a personal code"],
-    ] as const;
+    const tabs = $derived([
+        ["join", t("I am new here")],
+        ["resume", t("I have a personal code")],
+    ] as const);
     let chosen = $state<"join" | "resume">("join");
     /** Whether somebody has worked in this browser without signing in; undefined until that is known. */
     let hasWork = $state<boolean>();
@@ -29,26 +30,26 @@
 <div class="form">
     {#if hasWork !== undefined && view.about}
         <div>
-            <Tabs label="How to sign in" {tabs} bind:chosen>
+            <Tabs label={t("How to sign in")} {tabs} bind:chosen>
                 {#if chosen === "resume"}<ResumeForm {hasWork} />
                 {:else if view.about.joining === "closed"}
-                    <p>This class is closed to new students. Ask your instructor to open it.</p>
+                    <p>{t("This class is closed to new students. Ask your instructor to open it.")}</p>
                 {:else}<JoinForm {hasWork} fromRoster={view.about.joining === "roster"} />{/if}
             </Tabs>
         </div>
     {:else if loading.problem}
         <Problem text={loading.problem} />
-        <div><button class="button" onclick={load}>Try again</button></div>
-    {:else}<p role="status">Contacting the class server…</p>{/if}
+        <div><button class="button" onclick={load}>{t("Try again")}</button></div>
+    {:else}<p role="status">{t("Contacting the class server…")}</p>{/if}
     <section class="form-note">
-        <h3>What is sent once you are signed in</h3>
+        <h3>{t("What is sent once you are signed in")}</h3>
         <p>
-            Your name, the step that you are on, your results, answers and help used, your workspace files and the
-            commands that you run, in the playground too. In a challenge, also what you type into programs. The class
-            server saves them and your instructor can read them, so type no real passwords.
-            {#if location.protocol === "http:"}The connection is not encrypted.{/if}
+            {t(
+                "Your name, the step that you are on, your results, answers and help used, your workspace files and the commands that you run, in the playground too. In a challenge, also what you type into programs. The class server saves them and your instructor can read them, so type no real passwords.",
+            )}
+            {#if location.protocol === "http:"}{t("The connection is not encrypted.")}{/if}
         </p>
-        <p>Lessons also work without joining. None of this is sent then.</p>
+        <p>{t("Lessons also work without joining. None of this is sent then.")}</p>
     </section>
 </div>
 

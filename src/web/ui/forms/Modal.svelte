@@ -3,6 +3,7 @@
     import "./forms.css";
     import X from "@lucide/svelte/icons/x";
     import type { Snippet } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
 
     interface Props {
         title: string;
@@ -26,7 +27,7 @@
 <dialog class="dialog" class:wide aria-labelledby={id} {onclose} {@attach show}>
     <div class="dialog-head">
         <h2 class="dialog-title" {id}><bdi>{title}</bdi></h2>
-        <button class="icon-button" aria-label="Close" onclick={onclose}><X size={17} /></button>
+        <button class="icon-button" aria-label={t("Close")} onclick={onclose}><X size={17} /></button>
     </div>
     <div class="dialog-body">{@render children()}</div>
 </dialog>

@@ -1,8 +1,11 @@
 <script lang="ts">
-    let { text }: { text: string | null | undefined } = $props();
+    import type { Translatable } from "../../../shared/i18n/message";
+    import { translate } from "../../../shared/i18n/translate";
+
+    let { text }: { text: Translatable | null | undefined } = $props();
 </script>
 
-{#if text}<p role="alert">{text}</p>{/if}
+{#if text}<p role="alert">{translate(text)}</p>{/if}
 
 <style>
     p {

@@ -1,9 +1,11 @@
-import { DrydockError, messageOf } from "../../../shared/errors";
+import { textWithAdviceOf } from "../../../shared/errors";
+import type { Translatable } from "../../../shared/i18n/message";
+import { translate } from "../../../shared/i18n/translate";
 
 /** A request that a form or a button makes: one at a time, with its error in words. */
 export class Submission {
     #busy = $state(false);
-    #problem = $state<string>();
+    #problem = $state.raw<Translatable>();
 
     get busy(): boolean {
         return this.#busy;
@@ -11,7 +13,7 @@ export class Submission {
 
     /** Why the last one failed, and what to do. */
     get problem(): string | undefined {
-        return this.#problem;
+        return this.#problem && translate(this.#problem);
     }
 
     /** Never rejects. */
@@ -22,7 +24,7 @@ export class Submission {
         try {
             await work();
         } catch (thrown) {
-            this.#problem = thrown instanceof DrydockError ? `${thrown.message} ${thrown.advice}` : messageOf(thrown);
+            this.#problem = textWithAdviceOf(thrown);
         } finally {
             this.#busy = false;
         }

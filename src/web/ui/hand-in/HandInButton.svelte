@@ -1,6 +1,7 @@
 <script lang="ts">
     import Download from "@lucide/svelte/icons/download";
     import { untrack } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import { HandInView, type HandInSubject } from "./hand-in-view.svelte";
     import type { HandIns } from "./hand-ins";
     import HandInDialog from "./HandInDialog.svelte";
@@ -15,5 +16,5 @@
     }
 </script>
 
-<button class="button" onclick={open}><Download size={15} aria-hidden="true" />Hand in</button>
+<button class="button" onclick={open}><Download size={15} aria-hidden="true" />{t("Hand in")}</button>
 <HandInDialog {view} />

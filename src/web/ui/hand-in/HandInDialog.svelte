@@ -1,9 +1,11 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
+    import { msg, sentences } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { NAME_LIMIT } from "../../../classroom/hand-in/hand-in";
     import { getClassSlots } from "../class/slots";
     import DialogFrame from "../common/DialogFrame.svelte";
-    import { plural } from "../common/format";
+    import Rich from "../translation/Rich.svelte";
     import type { HandInView } from "./hand-in-view.svelte";
 
     let { view }: { view: HandInView } = $props();
@@ -29,7 +31,7 @@
     }}
 >
     <DialogFrame
-        title="Hand in “{view.subject?.title}”"
+        title={t("Hand in “{title}”", { title: view.subject?.title ?? "" })}
         onOpenAutoFocus={(event: Event) => {
             event.preventDefault();
             nameField?.focus();
@@ -37,13 +39,19 @@
     >
         <form id={uid} class="dialog-body" onsubmit={submit}>
             <Dialog.Description>
-                Save one file and give it to your instructor; nothing is sent from here. It holds your results{count > 1
-                    ? ` in ${plural(count, "lesson")}`
-                    : ""}, the help that you used, your workspace and your commands. For a challenge, it also holds each
-                file as you saved it and what you typed into programs, passwords included.
+                {t("Save one file and give it to your instructor; nothing is sent from here.")}
+                {count > 1
+                    ? t(
+                          "It holds your results in {count, plural, one {# lesson} other {# lessons}}, the help that you used, your workspace and your commands.",
+                          { count },
+                      )
+                    : t("It holds your results, the help that you used, your workspace and your commands.")}
+                {t(
+                    "For a challenge, it also holds each file as you saved it and what you typed into programs, passwords included.",
+                )}
             </Dialog.Description>
             <label class="text-field">
-                Full name
+                {t("Full name")}
                 <input
                     type="text"
                     autocomplete="name"
@@ -56,7 +64,7 @@
                 />
             </label>
             <label class="text-field">
-                Student ID or email address (optional)
+                {t("Student ID or email address (optional)")}
                 <input
                     type="text"
                     autocomplete="off"
@@ -68,9 +76,9 @@
             </label>
             {#if view.unrecorded.length > 0}
                 <div class="note warning" role="alert">
-                    This browser has no recording of how you passed these steps, so your instructor may be unable to
-                    verify them. Hand in from the computer where you passed them, or solve them here and press Check
-                    again.
+                    {t(
+                        "This browser has no recording of how you passed these steps, so your instructor may be unable to verify them. Hand in from the computer where you passed them, or solve them here and press Check again.",
+                    )}
                     <ul>
                         {#each view.unrecorded as step, index (index)}<li>{step}</li>{/each}
                     </ul>
@@ -79,17 +87,21 @@
             <div role="status">
                 {#if view.status.kind === "saved"}
                     <p class="note">
-                        Saved <b>{view.status.file}</b> to your downloads. Submit it as it is. If you do more work, hand in
-                        again.
+                        <Rich
+                            text={msg(
+                                "Saved <b>{file}</b> to your downloads. Submit it as it is. If you do more work, hand in again.",
+                                { file: view.status.file },
+                            )}
+                        />
                     </p>
                 {:else if view.status.kind === "failed"}
-                    <p class="note failure">{view.status.message} {view.status.advice}</p>
+                    <p class="note failure">{translate(sentences(view.status.message, view.status.advice))}</p>
                 {/if}
             </div>
         </form>
         <div class="dialog-foot">
-            <Dialog.Close class="button">{view.status.kind === "saved" ? "Done" : "Cancel"}</Dialog.Close>
-            <button class="button primary" form={uid}>Save the file</button>
+            <Dialog.Close class="button">{view.status.kind === "saved" ? t("Done") : t("Cancel")}</Dialog.Close>
+            <button class="button primary" form={uid}>{t("Save the file")}</button>
         </div>
     </DialogFrame>
 </Dialog.Root>

@@ -1,4 +1,5 @@
 import { asDrydockError } from "../../../shared/errors";
+import { msg, type Translatable } from "../../../shared/i18n/message";
 import { HAND_IN_ENDING, writeHandIn } from "../../../classroom/hand-in/hand-in";
 import { saveBlob } from "../common/save-file";
 import type { HandIns } from "./hand-ins";
@@ -20,7 +21,7 @@ export const lessonSubject = ({ id, title }: { id: string; title: string }): Han
 type Status =
     | { kind: "ready" | "saving" }
     | { kind: "saved"; file: string }
-    | { kind: "failed"; message: string; advice: string };
+    | { kind: "failed"; message: Translatable; advice: Translatable };
 
 const fileWord = (text: string): string =>
     (text.normalize("NFC").match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).join("-").toLowerCase().slice(0, 40);
@@ -84,9 +85,9 @@ export class HandInView {
         const { message, advice } = asDrydockError(
             thrown,
             "hand-in.failed",
-            "Your work could not be read from the browser's storage.",
-            "Reload the page, then try again.",
-        );
+            msg("Your work could not be read from the browser's storage."),
+            msg("Reload the page, then try again."),
+        ).texts;
         this.#status = { kind: "failed", message, advice };
     }
 }

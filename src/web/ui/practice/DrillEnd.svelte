@@ -1,13 +1,15 @@
 <!-- Below a drill's steps: a way to give up, and once the attempt has ended, what comes next. -->
 <script lang="ts">
     import { onMount, tick, untrack } from "svelte";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { courseOf } from "../../../course/format/lesson-address";
     import { explain } from "../common/explain";
     import { Watched } from "../common/watched.svelte";
     import { getWorkbench } from "../context";
     import Prose from "../lesson/Prose.svelte";
     import { addressOfPage } from "../routes/address";
-    import { plural } from "../common/format";
+    import Rich from "../translation/Rich.svelte";
     import type { OpenDrill } from "./drill";
     import { HistoryView } from "./history-view.svelte";
     import { OUTCOME_WORDS } from "./words";
@@ -15,7 +17,7 @@
     let { drill, history = new HistoryView() }: { drill: OpenDrill; history?: HistoryView } = $props();
     const workbench = getWorkbench();
     const view = workbench.lesson;
-    const { id, language } = view.lesson;
+    const { id } = view.lesson;
     const list = workbench.startPage?.list;
     const courses = list && new Watched(list);
     const outcome = untrack(() => new Watched(drill.outcome));
@@ -41,30 +43,37 @@
     const again = (): Promise<void> => drill.again().catch((thrown: unknown) => explain(workbench.notices, thrown));
 </script>
 
-{#snippet allDrills()}<a href={addressOfPage("practice", courseOf(id))}>All drills</a>{/snippet}
+{#snippet allDrills()}<a href={addressOfPage("practice", courseOf(id))}>{t("All drills")}</a>{/snippet}
 
 {#if outcome.state}
     <footer class="end" class:solved>
-        <h2 id="lesson-end" tabindex="-1" bind:this={heading}>{OUTCOME_WORDS[outcome.state]}</h2>
+        <h2 id="lesson-end" tabindex="-1" bind:this={heading}>{translate(OUTCOME_WORDS[outcome.state])}</h2>
         {#each explanations as step (step.id)}<Prose markdown={step.after!} />{/each}
         <div class="actions">
             {#if next}
                 <button
                     class="button primary"
                     aria-describedby="next-drill"
-                    onclick={() => workbench.openLesson(next.id)}>Next drill</button
+                    onclick={() => workbench.openLesson(next.id)}>{t("Next drill")}</button
                 >
             {/if}
-            <button class="button" onclick={again}>Try again with another cause</button>
+            <button class="button" onclick={again}>{t("Try again with another cause")}</button>
             {@render allDrills()}
         </div>
         {#if next}
-            <p id="next-drill">Next: <span lang={language}>{next.title}</span> ({plural(next.minutes, "minute")})</p>
+            <p id="next-drill">
+                <Rich
+                    text={msg("Next: <name>{title}</name> ({minutes, plural, one {# minute} other {# minutes}})", {
+                        title: next.title,
+                        minutes: next.minutes,
+                    })}>{#snippet name(text: string)}<span lang={course?.language}>{text}</span>{/snippet}</Rich
+                >
+            </p>
         {/if}
     </footer>
 {:else}
     <footer class="actions">
-        <button class="button" onclick={giveUp}>Give up and show the cause</button>
+        <button class="button" onclick={giveUp}>{t("Give up and show the cause")}</button>
         {@render allDrills()}
     </footer>
 {/if}

@@ -1,11 +1,14 @@
 <script lang="ts">
     import Check from "@lucide/svelte/icons/check";
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import type { IndexedDrill } from "../../../course/format/packaging/packed-course";
     import type { PracticeEntry } from "../../../course/practice/history";
     import ClusterNeeds from "../course-pages/ClusterNeeds.svelte";
     import type { CourseOnShow } from "../course-pages/course-list";
     import { lessonsOf } from "../course-pages/way";
     import { addressOf } from "../routes/address";
+    import Rich from "../translation/Rich.svelte";
     import { attemptWords } from "./words";
 
     interface Props {
@@ -30,19 +33,20 @@
         <p class="summary" lang={course.language}>{drill.summary}</p>
         {#if lessons.length > 0}
             <p class="small">
-                Practises
-                {#each lessons as { id, title }, index (id)}{index > 0 ? ", " : ""}<a
-                        href={addressOf(id)}
-                        lang={course.language}>{title}</a
-                    >{/each}
+                <Rich text={msg("Practises <links></links>")}>
+                    {#snippet links()}{#each lessons as { id, title }, index (id)}{index > 0 ? ", " : ""}<a
+                                href={addressOf(id)}
+                                lang={course.language}>{title}</a
+                            >{/each}{/snippet}
+                </Rich>
             </p>
         {/if}
         {#if drill.cluster}<ClusterNeeds kind={drill.cluster} memory={drill.memory} />{/if}
         {#if outcome}<p class="small">{attemptWords(attempts)}</p>{/if}
     </div>
     <span class="small facts">
-        {#if unfinished}<span class="unfinished">Unfinished</span>{/if}
-        {drill.minutes} min
+        {#if unfinished}<span class="unfinished">{t("Unfinished")}</span>{/if}
+        {t("{minutes} min", { minutes: drill.minutes })}
     </span>
 </li>
 

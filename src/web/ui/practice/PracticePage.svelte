@@ -2,13 +2,15 @@
 <script lang="ts">
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
     import { onMount, untrack } from "svelte";
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import type { IndexedDrill } from "../../../course/format/packaging/packed-course";
     import { DrillAttempts } from "../../../course/practice/drill-attempts";
     import { attemptsAt } from "../../../course/practice/next-drill";
-    import { plural } from "../common/format";
     import type { CourseOnShow } from "../course-pages/course-list";
     import OfflineButton from "../offline/OfflineButton.svelte";
     import { addressOf, addressOfPage } from "../routes/address";
+    import Rich from "../translation/Rich.svelte";
     import DrillRow from "./DrillRow.svelte";
     import { HistoryView } from "./history-view.svelte";
     import { topicsOf } from "./topics";
@@ -26,7 +28,10 @@
     const isUnfinished = ({ id, version }: IndexedDrill): boolean =>
         latest[id]?.version === version && !latest[id].outcome;
     const solvedIn = (some: readonly IndexedDrill[]): string =>
-        `${some.filter(drill => ended(drill).some(({ outcome }) => outcome !== "failed")).length} of ${some.length} solved`;
+        t("{solved} of {drills} solved", {
+            solved: some.filter(drill => ended(drill).some(({ outcome }) => outcome !== "failed")).length,
+            drills: some.length,
+        });
     let heading: HTMLElement;
     onMount(() => {
         heading.focus();
@@ -36,32 +41,46 @@
 
 <div class="head">
     <div>
-        <h1 tabindex="-1" bind:this={heading}>Practice</h1>
+        <h1 tabindex="-1" bind:this={heading}>{t("Practice", undefined, "page")}</h1>
         {#if drills.length > 0}
             <p class="summary">
-                A drill gives you something broken and only its symptom. The cause changes with each attempt, and no
-                marks depend on it. Starting a drill removes the containers of any other unfinished one; its files stay.
+                {t(
+                    "A drill gives you something broken and only its symptom. The cause changes with each attempt, and no marks depend on it. Starting a drill removes the containers of any other unfinished one; its files stay.",
+                )}
             </p>
-            <p class="facts">{plural(drills.length, "drill")} · {solvedIn(drills)}</p>
+            <p class="facts">
+                {t("{count, plural, one {# drill} other {# drills}}", { count: drills.length })} · {solvedIn(drills)}
+            </p>
         {:else}
             <p class="summary">
-                This course has no drills. <a href={addressOfPage("course", course.id)}>See its lessons</a>.
+                <Rich text={msg("This course has no drills. <link>See its lessons</link>.")}
+                    >{#snippet link(text: string)}<a href={addressOfPage("course", course.id)}>{text}</a
+                        >{/snippet}</Rich
+                >
             </p>
         {/if}
     </div>
-    {#if drills.length > 0}<OfflineButton label="Download for offline use" />{/if}
+    {#if drills.length > 0}<OfflineButton label={t("Download for offline use")} />{/if}
 </div>
 {#if history.problem}<p class="problem" role="alert">{history.problem}</p>{/if}
 
 {#if picked}
     <section class="picked" aria-labelledby="picked">
         <div>
-            <h2 id="picked">Picked for you</h2>
+            <h2 id="picked">{t("Picked for you")}</h2>
             <p class="title" lang={course.language}>{picked.title}</p>
-            <p><span lang={course.language}>{picked.part.title}</span> · {plural(picked.minutes, "minute")}</p>
+            <p>
+                <span lang={course.language}>{picked.part.title}</span> · {t(
+                    "{minutes, plural, one {# minute} other {# minutes}}",
+                    { minutes: picked.minutes },
+                )}
+            </p>
         </div>
         <a class="button primary" href={addressOf(picked.id)}
-            >{isUnfinished(picked) ? "Continue" : "Start"} this drill<ArrowRight size={15} aria-hidden="true" /></a
+            >{isUnfinished(picked) ? t("Continue this drill") : t("Start this drill")}<ArrowRight
+                size={15}
+                aria-hidden="true"
+            /></a
         >
     </section>
 {/if}

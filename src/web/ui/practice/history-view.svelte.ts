@@ -1,5 +1,7 @@
 import type { Stop } from "../../../shared/async/lifetime";
-import { DrydockError, messageOf } from "../../../shared/errors";
+import { textWithAdviceOf } from "../../../shared/errors";
+import type { Translatable } from "../../../shared/i18n/message";
+import { translate } from "../../../shared/i18n/translate";
 import type { IndexedDrill } from "../../../course/format/packaging/packed-course";
 import type { PracticeEntry } from "../../../course/practice/history";
 import { nextDrill } from "../../../course/practice/next-drill";
@@ -10,7 +12,7 @@ import { lessonsOf } from "../course-pages/way";
 /** The practice history, as the list of drills and the end of a drill show it. */
 export class HistoryView {
     #entries = $state.raw<readonly PracticeEntry[]>();
-    #problem = $state("");
+    #problem = $state.raw<Translatable>("");
 
     constructor(private readonly store: Pick<HistoryStore, "all" | "listen"> = savedHistory()) {}
 
@@ -21,7 +23,7 @@ export class HistoryView {
 
     /** Why there are no entries; "" if they could be read. */
     get problem(): string {
-        return this.#problem;
+        return translate(this.#problem);
     }
 
     start(): Stop {
@@ -41,7 +43,7 @@ export class HistoryView {
             this.#problem = "";
         } catch (thrown) {
             this.#entries ??= [];
-            this.#problem = `${messageOf(thrown)} ${thrown instanceof DrydockError ? thrown.advice : ""}`;
+            this.#problem = textWithAdviceOf(thrown);
         }
     }
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
     import Timer from "@lucide/svelte/icons/timer";
+    import { t } from "../../../../shared/i18n/translate";
     import { addressOfExam } from "../../routes/address";
     import { getClassView } from "../class-view.svelte";
     import { countdown } from "../../common/format";
@@ -15,7 +16,7 @@
         title={exams.running.title}
     >
         <Timer size={15} aria-hidden="true" />
-        <span class="visually-hidden">Time left in the exam:</span>
+        <span class="visually-hidden">{t("Time left in the exam:")}</span>
         {countdown(exams.left)}
     </a>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
     import { onMount } from "svelte";
+    import { t } from "../../../../shared/i18n/translate";
     import type { ExamResult } from "../../../../classroom/api/exams/model";
     import { sumPoints } from "../../../../course/runner/scoring/score";
     import { pointsWords } from "../../common/score-words";
@@ -12,8 +13,10 @@
     const total = (field: "earned" | "possible"): number => sumPoints(results.map(result => result[field]));
     const outcome = ({ earned, possible, isPending, isUnverified }: ExamResult): string =>
         isPending
-            ? "not verified yet"
-            : pointsWords(earned, possible) + (isUnverified ? ", accepted without verification" : "");
+            ? t("not verified yet")
+            : isUnverified
+              ? t("{points}, accepted without verification", { points: pointsWords(earned, possible) })
+              : pointsWords(earned, possible);
     const isPending = $derived(results.some(result => result.isPending));
     onMount(() => void loading.run(async () => (results = await load())));
 </script>
@@ -21,9 +24,11 @@
 <Problem text={loading.problem} />
 {#if results.length > 0}
     {#if isPending}
-        <h2>Your result is not final</h2>
-        <p>Some of your work still awaits verification or your instructor's review. Check this page again later.</p>
-    {:else}<h2>Your result: {pointsWords(total("earned"), total("possible"))}</h2>{/if}
+        <h2>{t("Your result is not final")}</h2>
+        <p>
+            {t("Some of your work still awaits verification or your instructor's review. Check this page again later.")}
+        </p>
+    {:else}<h2>{t("Your result: {points}", { points: pointsWords(total("earned"), total("possible")) })}</h2>{/if}
     <ul>
         {#each results as result (result)}
             <li>

@@ -1,9 +1,9 @@
 <!-- On every page: warns of the deadline, sends the last changes before it, and leaves the challenge after it. -->
 <script lang="ts">
     import { onMount, untrack } from "svelte";
+    import { t } from "../../../../shared/i18n/translate";
     import { phaseOf } from "../../../../classroom/api/exams/model";
     import { courseOf } from "../../../../course/format/lesson-address";
-    import { plural } from "../../common/format";
     import { addressOfExam, addressOfPage, parseAddress } from "../../routes/address";
     import { getClassView } from "../class-view.svelte";
 
@@ -43,6 +43,8 @@
 
 {#if exams.running}
     <span class="visually-hidden" role="status"
-        >{warning ? `Less than ${plural(warning, "minute")} left in the exam.` : ""}</span
+        >{warning
+            ? t("Less than {minutes, plural, one {# minute} other {# minutes}} left in the exam.", { minutes: warning })
+            : ""}</span
     >
 {/if}

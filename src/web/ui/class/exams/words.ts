@@ -1,23 +1,28 @@
+import { t } from "../../../../shared/i18n/translate";
 import { phaseOf, type StudentExam } from "../../../../classroom/api/exams/model";
-import { countdown, plural } from "../../common/format";
-import { dateWords } from "../words";
+import { countdown } from "../../common/format";
+import { dateWords, formatDate } from "../words";
 
-const seconds = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
-
-export const exactTime = (at: number): string => seconds.format(at);
+export const exactTime = (at: number): string => formatDate(at, { dateStyle: "medium", timeStyle: "medium" });
 
 export function examStatus(exam: StudentExam, now: number): string {
-    if (exam.hasLeft) return "closed · you are no longer enrolled";
+    if (exam.hasLeft) return t("closed · you are no longer enrolled");
     switch (phaseOf(exam, now)) {
         case "upcoming":
-            return `${plural(exam.minutes, "minute")} · opens ${dateWords(exam.opens)}`;
+            return t("{minutes, plural, one {# minute} other {# minutes}} · opens {date}", {
+                minutes: exam.minutes,
+                date: dateWords(exam.opens),
+            });
         case "open":
-            return `${plural(exam.minutes, "minute")} · open until ${dateWords(exam.closes)}`;
+            return t("{minutes, plural, one {# minute} other {# minutes}} · open until {date}", {
+                minutes: exam.minutes,
+                date: dateWords(exam.closes),
+            });
         case "running":
-            return `${countdown(exam.attempt!.deadline - now)} left`;
+            return t("{time} left", { time: countdown(exam.attempt!.deadline - now) });
         case "missed":
-            return "closed · not taken";
+            return t("closed · not taken");
         case "ended":
-            return exam.released ? "results available" : "ended · results not released";
+            return exam.released ? t("results available") : t("ended · results not released");
     }
 }

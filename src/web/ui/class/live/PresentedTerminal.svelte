@@ -2,6 +2,7 @@
 <script lang="ts">
     import EyeOff from "@lucide/svelte/icons/eye-off";
     import Maximize from "@lucide/svelte/icons/maximize-2";
+    import { t } from "../../../../shared/i18n/translate";
     import type { Presentation } from "../../../../classroom/api/live/student-link";
     import Later from "../../common/Later.svelte";
     import { getWorkbench } from "../../context";
@@ -15,21 +16,25 @@
 </script>
 
 {#snippet screen({ name, terminal }: Presentation)}
-    <Later {load} props={{ terminal, settings, label: `Terminal of ${name}, read-only` }} />
+    <Later {load} props={{ terminal, settings, label: t("Terminal of {name}, read-only", { name }) }} />
 {/snippet}
 
 {#if view.presentation && !view.hidesPresentation}
-    {@const title = `${view.presentation.name}'s terminal`}
+    {@const { name } = view.presentation}
+    {@const title = t("{name}'s terminal", { name })}
     <section aria-label={title}>
         <div class="side-bar">
             <p><bdi>{title}</bdi></p>
-            <button class="icon-button" aria-label="Enlarge {title}" title="Enlarge" onclick={() => (isLarge = true)}
-                ><Maximize size={15} /></button
+            <button
+                class="icon-button"
+                aria-label={t("Enlarge {name}'s terminal", { name })}
+                title={t("Enlarge")}
+                onclick={() => (isLarge = true)}><Maximize size={15} /></button
             >
             <button
                 class="icon-button"
-                aria-label="Hide {title}"
-                title="Hide"
+                aria-label={t("Hide {name}'s terminal", { name })}
+                title={t("Hide")}
                 onclick={() => (view.hidesPresentation = true)}><EyeOff size={15} /></button
             >
         </div>

@@ -5,6 +5,7 @@
 import { limited } from "../../../../shared/async/abort";
 import type { Stop } from "../../../../shared/async/lifetime";
 import { asDrydockError, DrydockError } from "../../../../shared/errors";
+import { msg } from "../../../../shared/i18n/message";
 
 /** In the query of the page's address. */
 export const PRESENT = "present";
@@ -59,7 +60,11 @@ export async function requestTicket(name: string, section: string | null): Promi
     });
     channel.postMessage({ id, section } satisfies TicketRequest);
     const late = () =>
-        new DrydockError("class.no-board", "The board does not respond.", "Keep its tab open, and use Present there.");
+        new DrydockError(
+            "class.no-board",
+            msg("The board does not respond."),
+            msg("Keep its tab open, and use Present there."),
+        );
     const answer = await limited(() => answered, { milliseconds: PATIENCE, late }).finally(() => channel.close());
     if ("ticket" in answer) return answer.ticket;
     throw new DrydockError(answer.code, answer.message, answer.advice);

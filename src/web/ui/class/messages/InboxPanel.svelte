@@ -1,5 +1,6 @@
 <script lang="ts">
     import { untrack } from "svelte";
+    import { t } from "../../../../shared/i18n/translate";
     import { getClassView } from "../class-view.svelte";
     import type { Membership } from "../classroom";
     import MessageForm from "./MessageForm.svelte";
@@ -14,14 +15,14 @@
             ...inbox.messages.map(({ id, staff, ...rest }) => ({
                 ...rest,
                 key: `message ${id}`,
-                author: staff ?? "You",
+                author: staff ?? t("You", undefined, "author of a message"),
                 isOwn: staff === null,
             })),
             ...inbox.announcements.map(({ id, staff, section, ...rest }) => ({
                 ...rest,
                 key: `announcement ${id}`,
                 author: staff,
-                note: `to ${section ?? "the class"}`,
+                note: section === null ? t("to the class") : t("to {section}", { section }),
                 isOwn: false,
             })),
         ].sort((one, other) => one.at - other.at),
@@ -39,11 +40,11 @@
 
 <div class="form">
     <OwnQuestion />
-    <MessageList label="Messages" {messages} onrun={view.desk?.mayRun ? run : undefined} />
+    <MessageList label={t("Messages")} {messages} onrun={view.desk?.mayRun ? run : undefined} />
     {#if mayWrite}<MessageForm
-            label="Your message to the staff"
+            label={t("Your message to the staff")}
             send={draft => mail.send(draft)}
             bind:text={view.draft}
         />
-    {:else}<p class="form-note">To ask a question, raise your hand.</p>{/if}
+    {:else}<p class="form-note">{t("To ask a question, raise your hand.")}</p>{/if}
 </div>

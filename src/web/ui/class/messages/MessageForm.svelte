@@ -2,6 +2,8 @@
 <script lang="ts">
     import type { Snippet } from "svelte";
     import { DrydockError } from "../../../../shared/errors";
+    import { msg } from "../../../../shared/i18n/message";
+    import { t } from "../../../../shared/i18n/translate";
     import { randomToken } from "../../../../classroom/api/codes";
     import { LIMITS } from "../../../../classroom/api/limits";
     import Problem from "../../forms/Problem.svelte";
@@ -19,7 +21,7 @@
         /** Further fields, before the button. */
         children?: Snippet;
     }
-    let { label, button = "Send", send, text = $bindable(), context, children }: Props = $props();
+    let { label, button, send, text = $bindable(), context, children }: Props = $props();
     const submission = $derived((void context, new Submission()));
     const hint = $props.id();
     /** Sending the same text again after an error cannot deliver it twice. */
@@ -30,8 +32,8 @@
         if (sent.text.length > LIMITS.message)
             throw new DrydockError(
                 "class.too-large",
-                `A message can have at most ${LIMITS.message} characters.`,
-                "Shorten it, or send it in parts.",
+                msg("A message can have at most {limit} characters.", { limit: LIMITS.message }),
+                msg("Shorten it, or send it in parts."),
             );
         await send(sent);
         if (text === sent.text) text = "";
@@ -58,11 +60,15 @@
     <Problem text={submission.problem} />
     <div class="form-row">
         {@render children?.()}
-        <button class="button primary" aria-disabled={submission.busy}>{button}</button>
+        <button class="button primary" aria-disabled={submission.busy}
+            >{button ?? t("Send", undefined, "button")}</button
+        >
         <span class="form-note" id={hint}
             >{text.length > LIMITS.message
-                ? `That is ${text.length - LIMITS.message} characters too many.`
-                : "Put code between lines of ```. Ctrl+Enter sends."}</span
+                ? t("That is {count, plural, one {# character} other {# characters}} too many.", {
+                      count: text.length - LIMITS.message,
+                  })
+                : t("Put code between lines of ```. Ctrl+Enter sends.")}</span
         >
     </div>
 </form>

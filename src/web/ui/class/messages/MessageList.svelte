@@ -14,6 +14,7 @@
 
 <script lang="ts" generics="Item extends ListedMessage">
     import type { Snippet } from "svelte";
+    import { t } from "../../../../shared/i18n/translate";
     import { copyText } from "../../common/clipboard";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
@@ -58,17 +59,19 @@
                     <div class="code">
                         <pre class="typed" translate="no">{part.text}</pre>
                         {#if onrun && part.isShell && !message.isOwn}
-                            <button class="button" onclick={() => onrun(part.text)}>Run</button>
+                            <button class="button" onclick={() => onrun(part.text)}
+                                >{t("Run", undefined, "button")}</button
+                            >
                         {/if}
                         <button class="button" onclick={() => copy(part.text, key)}
-                            >{copied === key ? "Copied" : "Copy"}</button
+                            >{copied === key ? t("Copied") : t("Copy", undefined, "button")}</button
                         >
                     </div>
                 {/if}
             {/each}
             {@render actions?.(message)}
         </article>
-    {:else}<p class="form-note">There are none yet.</p>{/each}
+    {:else}<p class="form-note">{t("There are none yet.", undefined, "messages")}</p>{/each}
 </div>
 <Problem text={copying.problem} />
 

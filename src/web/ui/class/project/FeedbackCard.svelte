@@ -1,5 +1,6 @@
 <script lang="ts">
-    import { commentWords, feedbackText, type Feedback } from "../../../../classroom/api/feedback";
+    import { t } from "../../../../shared/i18n/translate";
+    import { commentWords, feedbackNotes, feedbackText, type Feedback } from "../../../../classroom/api/feedback";
     import { saveBlob } from "../../common/save-file";
     import { pointsWords } from "../../common/score-words";
     import TestResult from "../../project/TestResult.svelte";
@@ -9,19 +10,22 @@
         saveBlob("feedback.txt", new Blob([feedbackText(feedback)], { type: "text/plain;charset=utf-8" }));
 </script>
 
-<section aria-label="Feedback">
-    <h2>Your mark: {pointsWords(feedback.points, feedback.possible)}</h2>
-    {#each feedback.notes as note, index (index)}<p class="typed">{note}</p>{/each}
+<section aria-label={t("Feedback")}>
+    <h2>{t("Your mark: {points}", { points: pointsWords(feedback.points, feedback.possible) })}</h2>
+    {#each feedbackNotes(feedback) as note, index (index)}<p class="typed">{note}</p>{/each}
     <ol>
         {#each feedback.items as { title, points, possible, result, comments }, index (index)}
             <li>
-                <h3><span>{title}</span> <span class="points">{points} of {possible}</span></h3>
+                <h3>
+                    <span>{title}</span>
+                    <span class="points">{t("{points, number} of {possible, number}", { points, possible })}</span>
+                </h3>
                 {#if result && result.status !== "passed"}<TestResult {result} />{/if}
                 {#each comments as comment, index (index)}<p class="typed">{commentWords(comment)}</p>{/each}
             </li>
         {/each}
     </ol>
-    <div><button class="button" onclick={download}>Download the feedback</button></div>
+    <div><button class="button" onclick={download}>{t("Download the feedback")}</button></div>
 </section>
 
 <style>

@@ -1,6 +1,8 @@
 <!-- What the class server has of a lesson that staff mark. -->
 <script lang="ts">
     import { untrack } from "svelte";
+    import { textOf } from "../../../../shared/errors";
+    import { msg, sentences, type Translatable } from "../../../../shared/i18n/message";
     import type { OwnWork } from "../../../../classroom/api/projects";
     import Later from "../../common/Later.svelte";
     import Problem from "../../forms/Problem.svelte";
@@ -9,7 +11,7 @@
     let { lesson }: { lesson: string } = $props();
     const view = getClassView();
     let work = $state.raw<OwnWork>();
-    let problem = $state<string>();
+    let problem = $state.raw<Translatable>();
     const updatedAt = $derived(view.member?.view?.now);
 
     async function load(id: string): Promise<void> {
@@ -18,7 +20,7 @@
             if (id === lesson && JSON.stringify(loaded) !== JSON.stringify(work)) work = loaded;
             problem = undefined;
         } catch (thrown) {
-            problem = `Your submission and feedback could not be loaded. ${(thrown as Error).message}`;
+            problem = sentences(msg("Your submission and feedback could not be loaded."), textOf(thrown));
         }
     }
 

@@ -2,13 +2,15 @@
 <script lang="ts">
     import type { OwnWork } from "../../../../classroom/api/projects";
     import { laptopRemote } from "../../../../shared/domain/class-git";
-    import { plural } from "../../common/format";
+    import { list, msg } from "../../../../shared/i18n/message";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import { getWorkbench } from "../../context";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { pressRun } from "../../lesson/press-run";
     import { getClassView } from "../class-view.svelte";
     import { dateWords } from "../words";
+    import Rich from "../../translation/Rich.svelte";
     import { cloneIntoWorkspace } from "./git-commands";
 
     let { lesson, repository }: { lesson: string; repository: NonNullable<OwnWork["repository"]> } = $props();
@@ -23,32 +25,50 @@
     }
 </script>
 
-<section aria-label="Repository">
+{#snippet bdi(text: string)}<bdi>{text}</bdi>{/snippet}
+
+<section aria-label={t("Repository")}>
     <h2>
-        {#if team === null}Your repository{:else}Repository of <bdi>{team}</bdi>{/if}
+        {#if team === null}{t("Your repository")}{:else}<Rich
+                text={msg("Repository of <bdi>{team}</bdi>", { team })}
+                {bdi}
+            />{/if}
     </h2>
-    {#if team !== null}<p class="form-note typed">{members.join(", ")}</p>{/if}
+    {#if team !== null}<p class="form-note typed">{translate(list(members, "commas"))}</p>{/if}
     <p role="status">
         {#if submission}
-            Submitted: <code>{submission.commit.slice(0, 7)}</code>, pushed {dateWords(
-                submission.at,
-            )}{submission.daysLate > 0 ? `, ${plural(submission.daysLate, "day")} late` : ""}.
-            {#if hasLaterPush}Later pushes do not count.{/if}
-        {:else}<b>Nothing is submitted yet.</b>{/if}
+            {@const commit = submission.commit.slice(0, 7)}
+            {@const date = dateWords(submission.at)}
+            <Rich
+                text={submission.daysLate > 0
+                    ? msg(
+                          "Submitted: <code>{commit}</code>, pushed {date}, {days, plural, one {# day} other {# days}} late.",
+                          { commit, date, days: submission.daysLate },
+                      )
+                    : msg("Submitted: <code>{commit}</code>, pushed {date}.", { commit, date })}
+            />
+            {#if hasLaterPush}{t("Later pushes do not count.")}{/if}
+        {:else}<b>{t("Nothing is submitted yet.")}</b>{/if}
     </p>
     <p class="form-note">
-        Your last push to <code>main</code>{due === null ? "" : ` before ${dateWords(due)}`} is the submission.
-        {#if due !== null && latePercent > 0}Without one, each late day costs {latePercent} %.{/if}
+        <Rich
+            text={due === null
+                ? msg("Your last push to <code>main</code> is the submission.")
+                : msg("Your last push to <code>main</code> before {date} is the submission.", { date: dateWords(due) })}
+        />
+        {#if due !== null && latePercent > 0}{t("Without one, each late day costs {percent, number} %.", {
+                percent: latePercent,
+            })}{/if}
     </p>
-    <div><button class="button" onclick={clone}>Clone into the workspace</button></div>
+    <div><button class="button" onclick={clone}>{t("Clone into the workspace")}</button></div>
     <details>
-        <summary>On your own computer</summary>
+        <summary>{t("On your own computer")}</summary>
         <pre class="typed">git clone {remote}</pre>
-        {#if password}<p>Your password for git: <code>{password}</code></p>{/if}
+        {#if password}<p><Rich text={msg("Your password for git: <code>{password}</code>", { password })} /></p>{/if}
         <button class="button" onclick={() => asking.run(async () => (password = await view.classroom.gitPassword()))}
-            >Create a password</button
+            >{t("Create a password")}</button
         >
-        <p class="form-note">It replaces your earlier one.</p>
+        <p class="form-note">{t("It replaces your earlier one.")}</p>
         <Problem text={asking.problem} />
     </details>
 </section>
