@@ -5,8 +5,9 @@ import type { GitEndpoint } from "./projects/git-endpoint";
 import { projectHandlers } from "./projects/project-handlers";
 import { markingHandlers } from "./projects/marking-handlers";
 import { DrydockError, messageOf } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { LIMITS } from "../api/limits";
-import { REFUSALS, type RefusalCode } from "../api/refusals";
+import { REFUSALS, type Refusal, type RefusalCode } from "../api/refusals";
 import type { Access } from "../api/route";
 import { CLASS_HEADER, CLASS_PATH, routes, type RouteName } from "../api/routes";
 import { boardHandlers } from "./board/board-handlers";
@@ -137,14 +138,14 @@ export class ClassApi {
         if (path === "about" && request.method === "GET")
             return (classes.byId(new URLSearchParams(query).get("class") ?? "") ?? classes.main).about();
         if (!Object.hasOwn(routes, path) || request.method !== "POST")
-            throw refusal("class.not-found", "The class server has no such route.", "Reload the page.");
+            throw refusal("class.not-found", msg("The class server has no such route."), msg("Reload the page."));
         const name = (entry.route = path as RouteName);
         const named = classes.byId(String(request.headers[CLASS_HEADER]));
         if (!named)
             throw refusal(
                 "class.other-class",
-                `Another class now runs at this address: ${classes.main.about().title}.`,
-                "Reload the page to join it, or wait until your own class is back.",
+                msg("Another class now runs at this address: {title}.", { title: classes.main.about().title }),
+                msg("Reload the page to join it, or wait until your own class is back."),
             );
         const credential = /^Bearer (\S+)$/.exec(request.headers.authorization ?? "")?.[1] ?? "";
         // a further gateway knows only the main class
@@ -166,7 +167,11 @@ export class ClassApi {
         Object.assign(entry, { by: "student", student: id });
         // a further gateway takes any other code for an outage, and would leave the connection open
         if (name === "sandboxOwner" && hasLeft(room.db, id))
-            throw refusal("class.signed-out", "You are no longer enrolled in this course.", "Work in this tab.");
+            throw refusal(
+                "class.signed-out",
+                msg("You are no longer enrolled in this course."),
+                msg("Work in this tab."),
+            );
         const size = bodySize(
             request,
             ["save", "recording", "practice"].includes(name) ? LIMITS.saveBytes : LIMITS.requestBytes,
@@ -223,9 +228,9 @@ export class ClassApi {
         const isRefusal = thrown instanceof DrydockError && Object.hasOwn(REFUSALS, thrown.code);
         if (!isRefusal) this.options.tell(`${JSON.stringify(request.url)} failed: ${messageOf(thrown)}`);
         if (response.headersSent) return void response.destroy();
-        const { code, message, advice } = isRefusal
+        const { code, message, advice, texts } = isRefusal
             ? thrown
-            : refusal("class.failed", "The class server failed.", "Its terminal says why. Try again.");
+            : refusal("class.failed", msg("The class server failed."), msg("Its terminal says why. Try again."));
         const status = REFUSALS[code as RefusalCode];
         this.options.log("refused", { ...entry, status, code });
         if (status === 429 || status === 503) response.setHeader("Retry-After", "1");
@@ -238,6 +243,8 @@ export class ClassApi {
                 request.once("end", () => clearTimeout(timer)).resume();
             }
         }
-        sendJson(response, status, { code, message, advice });
+        const access = routes[entry.route as RouteName]?.access ?? "anyone";
+        const isForStudent = access === "anyone" || access === "student";
+        sendJson(response, status, { code, message, advice, ...(isForStudent && { texts }) } satisfies Refusal);
     }
 }

@@ -1,4 +1,5 @@
 /** The routes that take a code in place of a token. */
+import { msg } from "../../shared/i18n/message";
 import { lessonsOf } from "./data/progress";
 import { takeTeams } from "./roster";
 import { formatCode, normalizeCode } from "../api/codes";
@@ -24,12 +25,16 @@ function verifyJoinCode({ db }: Classroom, typed: string): void {
     if (!isOpen)
         throw refusal(
             "class.joining-closed",
-            "This class is closed to new students.",
-            "If you have joined before, enter your personal code. Otherwise, ask your instructor.",
+            msg("This class is closed to new students."),
+            msg("If you have joined before, enter your personal code. Otherwise, ask your instructor."),
         );
     // by hashes, so that the time taken says nothing about the code
     if (hashOf(normalizeCode(typed)) !== hashOf(joinCode))
-        throw refusal("class.wrong-code", "That is not this class's join code.", "Check it, or ask your instructor.");
+        throw refusal(
+            "class.wrong-code",
+            msg("That is not this class's join code."),
+            msg("Check it, or ask your instructor."),
+        );
 }
 
 function identify(
@@ -41,10 +46,10 @@ function identify(
     if (choice) return choice;
     throw refusal(
         "class.bad-request",
-        roster ? "Only students on the roster can join this class." : "This class has no roster.",
+        roster ? msg("Only students on the roster can join this class.") : msg("This class has no roster."),
         roster
-            ? "Choose your name from the list, or ask your instructor to add it."
-            : "Reload the page, and enter your name.",
+            ? msg("Choose your name from the list, or ask your instructor to add it.")
+            : msg("Reload the page, and enter your name."),
     );
 }
 
@@ -52,8 +57,10 @@ function refuseTakenName({ db }: Classroom, name: string): void {
     if (allStudents(db).some(one => nameKey(one.name) === nameKey(name)))
         throw refusal(
             "class.name-taken",
-            `Someone has already joined as ${name}.`,
-            "If that was you, enter your personal code to get your work back. If you lost it, your instructor can reset it.",
+            msg("Someone has already joined as {name}.", { name }),
+            msg(
+                "If that was you, enter your personal code to get your work back. If you lost it, your instructor can reset it.",
+            ),
         );
 }
 
@@ -72,7 +79,11 @@ export const joiningHandlers: Handlers<"anyone"> = {
             if (repeated && studentByToken(db, token)?.id === repeated.id) return repeated;
             // a token that was signed out must not lead to the personal code
             if (repeated)
-                throw refusal("class.signed-out", "This browser has joined before.", "Enter your personal code.");
+                throw refusal(
+                    "class.signed-out",
+                    msg("This browser has joined before."),
+                    msg("Enter your personal code."),
+                );
             verifyJoinCode(room, joinCode);
             const identity = identify(room, as);
             if (uniqueName && identity.entry === null) refuseTakenName(room, identity.name);
@@ -99,8 +110,8 @@ export const joiningHandlers: Handlers<"anyone"> = {
             if (!student)
                 throw refusal(
                     "class.wrong-code",
-                    "No student of this class has that personal code.",
-                    "Check it, or ask your instructor to reset it.",
+                    msg("No student of this class has that personal code."),
+                    msg("Check it, or ask your instructor to reset it."),
                 );
             signIn(db, student.id, token);
             return student;

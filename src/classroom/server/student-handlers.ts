@@ -1,4 +1,5 @@
 /** A student's routes. None of them names a student: it is always the token's. */
+import { msg } from "../../shared/i18n/message";
 import { versionsOf } from "../../course/runner/progress/merge-progress";
 import { progressSources, recordingSources } from "../hand-in/pass-sources";
 import type { Catalog } from "./catalog";
@@ -19,7 +20,11 @@ import { hashOf } from "./secrets";
 /** Its passes must not become evidence of copying. A lesson that the class still marks may have become a drill since. */
 function refuseDrill(catalog: Catalog, lesson: string): void {
     if (!catalog.lesson(lesson) && catalog.drills.some(({ id }) => id === lesson))
-        throw refusal("class.drill", "The class server does not save work in a drill.", "It stays in this browser.");
+        throw refusal(
+            "class.drill",
+            msg("The class server does not save work in a drill."),
+            msg("It stays in this browser.", undefined, "work"),
+        );
 }
 
 export const studentHandlers: Handlers<"student"> = {
@@ -55,7 +60,7 @@ export const studentHandlers: Handlers<"student"> = {
 
     async save({ lesson, progress, files, transcript }, { room, student, token, write }) {
         if (progress && progress.progress.lesson !== lesson)
-            throw refusal("class.bad-request", "The progress belongs to another lesson.", "Reload the page.");
+            throw refusal("class.bad-request", msg("The progress belongs to another lesson."), msg("Reload the page."));
         refuseDrill(room.catalog, lesson);
         const { db } = room;
         const key = { student: student.id, lesson };

@@ -4,6 +4,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Database, JSValue, Statement } from "node-sqlite3-wasm";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import { refusal } from "../refusal";
 import { copyDatabaseFile, migrate, openDatabaseFile, rewriteDatabaseFile, versionOf } from "./database-file";
 import { DeferredTransaction } from "./deferred-transaction";
@@ -120,7 +121,7 @@ export class ClassDatabase {
      */
     write<T>(change: () => T): Promise<T> {
         if (this.#isClosed)
-            return Promise.reject(refusal("class.busy", "The class server is stopping.", "Try again later."));
+            return Promise.reject(refusal("class.busy", msg("The class server is stopping."), msg("Try again later.")));
         return new Promise((resolve, reject) => {
             const run = () => {
                 const result = change();

@@ -1,4 +1,6 @@
 /** Students' workspace files. */
+import { msg, type Message } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import { LIMITS } from "../../api/limits";
 import type { FileChange, FileEntry, FileOutcome, LoadedFiles } from "../../api/work";
 import { isWorkspacePath } from "../../../course/format/markdown/fences";
@@ -43,11 +45,12 @@ export function saveFiles(db: ClassDatabase, { student, lesson }: WorkKey, chang
     const inAll = db.get<Usage>(USAGE, student)!;
     const inLesson = db.get<Usage>(`${USAGE} AND lesson = ?`, student, lesson)!;
     return changes.map(({ path, content: encoded, base }): FileOutcome => {
-        const refused = (reason: string): FileOutcome => ({ status: "refused", path, reason });
-        if (!isWorkspacePath(path) || !path.isWellFormed()) return refused("This is not a valid file name.");
+        const refused = (text: Message): FileOutcome => ({ status: "refused", path, reason: inEnglish(text), text });
+        if (!isWorkspacePath(path) || !path.isWellFormed()) return refused(msg("This is not a valid file name."));
         const content = encoded === null ? null : Buffer.from(encoded, "base64");
-        if (content && content.toString("base64") !== encoded) return refused("Its content is not valid base64.");
-        if (content && content.byteLength > FILE_LIMIT) return refused(`It is larger than ${FILE_LIMIT >> 20} MB.`);
+        if (content && content.toString("base64") !== encoded) return refused(msg("Its content is not valid base64."));
+        if (content && content.byteLength > FILE_LIMIT)
+            return refused(msg("It is larger than {limit} MB.", { limit: FILE_LIMIT >> 20 }));
 
         const revision = content && revisionOf(content);
         const before = db.get<FileEntry>(`SELECT revision, size ${ONE}`, student, lesson, path);
@@ -58,11 +61,17 @@ export function saveFiles(db: ClassDatabase, { student, lesson }: WorkKey, chang
         const bytes = (content?.byteLength ?? 0) - (before?.size ?? 0);
         if (inAll.files + files > LIMITS.files || inAll.bytes + bytes > LIMITS.fileBytes)
             return refused(
-                `The class server saves at most ${LIMITS.fileBytes >> 20} MB and ${LIMITS.files} files for you.`,
+                msg("The class server saves at most {megabytes} MB and {files} files for you.", {
+                    megabytes: LIMITS.fileBytes >> 20,
+                    files: LIMITS.files,
+                }),
             );
         if (inLesson.files + files > COUNT_LIMIT || inLesson.bytes + bytes > TOTAL_LIMIT)
             return refused(
-                `The class server saves at most ${TOTAL_LIMIT >> 20} MB and ${COUNT_LIMIT} files per lesson.`,
+                msg("The class server saves at most {megabytes} MB and {files} files per lesson.", {
+                    megabytes: TOTAL_LIMIT >> 20,
+                    files: COUNT_LIMIT,
+                }),
             );
         for (const usage of [inAll, inLesson]) {
             usage.files += files;

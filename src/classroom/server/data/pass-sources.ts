@@ -2,6 +2,7 @@
  * Where and when each student's passes were made. Rows are only added, so a copy stays known after its recording has
  * made way for newer ones. The student's own seed is stored as "", which keeps the index of the others small.
  */
+import { msg } from "../../../shared/i18n/message";
 import { EQUAL_TIMES, type Classmates, type StepKey } from "../../grades/marking/copies";
 import { nameKey } from "../../grades/roster/names";
 import { OTHERS_LIMIT } from "../../hand-in/copy-flags";
@@ -29,15 +30,15 @@ export function addSources(db: ClassDatabase, student: Student, lesson: string, 
     if (found.length > SOURCE_LIMIT || (added > 0 && loadSources(db, student, lesson).length > SOURCE_LIMIT))
         throw refusal(
             "class.quota",
-            `The class server saves at most ${SOURCE_LIMIT} passes of one lesson's steps.`,
-            "Use Hand in, and give your instructor that file.",
+            msg("The class server saves at most {limit} passes of one lesson's steps.", { limit: SOURCE_LIMIT }),
+            msg("Use Hand in, and give your instructor that file."),
         );
     const beyond = `SELECT 1 FROM pass_sources WHERE student = ? LIMIT 1 OFFSET ${STUDENT_SOURCE_LIMIT}`;
     if (added > 0 && db.get(beyond, student.id))
         throw refusal(
             "class.quota",
-            `The class server saves at most ${STUDENT_SOURCE_LIMIT} of your passes.`,
-            "Use Hand in, and give your instructor that file.",
+            msg("The class server saves at most {limit} of your passes.", { limit: STUDENT_SOURCE_LIMIT }),
+            msg("Use Hand in, and give your instructor that file."),
         );
     return added > 0;
 }

@@ -4,6 +4,7 @@ import { mergeProgress, versionsOf } from "../../../course/runner/progress/merge
 import type { SavedProgress } from "../../api/work";
 import { carriedOver } from "../../../course/runner/scoring/help";
 import type { StoredProgress } from "../../../shared/storage/stores";
+import { msg } from "../../../shared/i18n/message";
 import { passKey } from "../../grades/marking/mark";
 import { refusal } from "../refusal";
 import { revisionOf } from "../secrets";
@@ -35,8 +36,8 @@ export function ensureWork(db: ClassDatabase, { student, lesson }: WorkKey): voi
     if (isNew && lessonsOf(db, student).length > LIMITS.lessons)
         throw refusal(
             "class.quota",
-            `The class server saves at most ${LIMITS.lessons} lessons for each student.`,
-            "Your work in this lesson stays in this browser.",
+            msg("The class server saves at most {limit} lessons for each student.", { limit: LIMITS.lessons }),
+            msg("Your work in this lesson stays in this browser."),
         );
 }
 
@@ -108,8 +109,8 @@ export function saveProgress(
     if (bytes > LIMITS.progressBytes || others + bytes > LIMITS.allProgressBytes)
         throw refusal(
             "class.quota",
-            "Your progress in this lesson is too large for the class server.",
-            "It stays in this browser. Shorten very long answers, or tell your instructor.",
+            msg("Your progress in this lesson is too large for the class server."),
+            msg("It stays in this browser. Shorten very long answers, or tell your instructor."),
         );
     db.run(
         "UPDATE work SET progress = ?, record = ?, received = ?, writer = ?, progress_bytes = ? WHERE student = ? AND lesson = ?",

@@ -1,4 +1,5 @@
 /** Recordings of challenges, which `drydock grades --verify` replays. A recording only grows while its VM runs. */
+import { msg } from "../../../shared/i18n/message";
 import { LIMITS } from "../../api/limits";
 import type { Arrivals } from "../../grades/marking/lateness";
 import { RECORDING_LIMIT } from "../../hand-in/hand-in";
@@ -83,7 +84,9 @@ export function saveRecording(db: ClassDatabase, key: WorkKey, recording: Record
     if (bytes > LIMITS.recordingBytes)
         throw refusal(
             "class.quota",
-            `The class server saves at most ${LIMITS.recordingBytes >> 20} MB of your challenge recordings.`,
-            "Use Hand in, and give your instructor that file.",
+            msg("The class server saves at most {limit} MB of your challenge recordings.", {
+                limit: LIMITS.recordingBytes >> 20,
+            }),
+            msg("Use Hand in, and give your instructor that file."),
         );
 }

@@ -1,4 +1,5 @@
 /** "This check is wrong?" reports. */
+import { msg } from "../../../shared/i18n/message";
 import { LIMITS } from "../../api/limits";
 import type { Report } from "../../api/model";
 import { refusal } from "../refusal";
@@ -27,8 +28,8 @@ export function addReport(db: ClassDatabase, report: Omit<Report, "resolved">): 
     if (open.length > LIMITS.reports)
         throw refusal(
             "class.quota",
-            `You have ${LIMITS.reports} reports that your instructor has not resolved yet.`,
-            "Raise your hand instead.",
+            msg("You have {limit} reports that your instructor has not resolved yet.", { limit: LIMITS.reports }),
+            msg("Raise your hand instead."),
         );
 }
 

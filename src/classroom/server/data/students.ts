@@ -1,4 +1,5 @@
 /** Students, their personal codes and their signed-in browsers. */
+import { msg } from "../../../shared/i18n/message";
 import { PERSONAL_CODE_LENGTH } from "../../api/codes";
 import { LIMITS } from "../../api/limits";
 import { refusal } from "../refusal";
@@ -67,14 +68,14 @@ export function addStudent(
     if (db.get<{ count: number }>("SELECT count(*) AS count FROM students")!.count >= LIMITS.students)
         throw refusal(
             "class.quota",
-            `This class is full: it has ${LIMITS.students} students.`,
-            "Tell your instructor.",
+            msg("This class is full: it has {limit} students.", { limit: LIMITS.students }),
+            msg("Tell your instructor."),
         );
     if (db.get("SELECT 1 FROM students WHERE entry = ?", entry))
         throw refusal(
             "class.entry-taken",
-            `Someone has already joined as ${name}.`,
-            "If that was you, enter your personal code. Otherwise, ask your instructor to reset it.",
+            msg("Someone has already joined as {name}.", { name }),
+            msg("If that was you, enter your personal code. Otherwise, ask your instructor to reset it."),
         );
     const keepsSeed = seed !== undefined && !db.get("SELECT 1 FROM students WHERE seed = ?", seed);
     db.run(

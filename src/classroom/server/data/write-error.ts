@@ -2,6 +2,7 @@
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { refusal } from "../refusal";
 
 /** Megabytes that a class should have to work with; its write-ahead log alone grows to four. */
@@ -32,8 +33,8 @@ export function hasNoSpace(folder: string): boolean {
 export const diskFull = (cause: unknown): DrydockError =>
     refusal(
         "class.disk-full",
-        "The class server's disk is full, so it cannot save.",
-        "The instructor needs to free some space on it. Students' work stays in their browsers until then.",
+        msg("The class server's disk is full, so it cannot save."),
+        msg("The instructor needs to free some space on it. Students' work stays in their browsers until then."),
         cause,
     );
 
@@ -43,8 +44,8 @@ export const cannotSave = (problem: DrydockError): DrydockError =>
         ? diskFull(problem)
         : refusal(
               "class.failed",
-              "The class server is read-only, so it cannot save.",
-              "Its board says why. Students' work stays in their browsers meanwhile.",
+              msg("The class server is read-only, so it cannot save."),
+              msg("Its board says why. Students' work stays in their browsers meanwhile."),
               problem,
           );
 
@@ -57,8 +58,10 @@ export function writeError(thrown: unknown, folder: string): DrydockError {
     if (isFull(thrown) || hasNoSpace(folder)) return diskFull(thrown);
     return refusal(
         "class.failed",
-        `The class server could not save (${messageOf(thrown)}).`,
-        "The instructor needs to check the disk of the class's data folder. Students' work stays in their browsers until then.",
+        msg("The class server could not save ({reason}).", { reason: messageOf(thrown) }),
+        msg(
+            "The instructor needs to check the disk of the class's data folder. Students' work stays in their browsers until then.",
+        ),
         thrown,
     );
 }

@@ -1,6 +1,7 @@
 /** What a student and a board may see and change of exams. */
 import { isExamLesson } from "../../../course/format/lesson-address";
 import type { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { phaseOf, type StudentExam } from "../../api/exams/model";
 import type { Catalog } from "../catalog";
 import type { ClassDatabase } from "../data/database";
@@ -18,15 +19,15 @@ interface Room {
 
 /** The same whether or not a challenge exists, so that guessing ids reveals nothing. */
 export const notRunning = (): DrydockError =>
-    refusal("class.exam-closed", "This exam is not running for you.", "The start page lists your exams.");
+    refusal("class.exam-closed", msg("This exam is not running for you."), msg("The start page lists your exams."));
 
 /** Throws "class.exam-closed". */
 export function requireEnrolled(db: ClassDatabase, student: number): void {
     if (hasLeft(db, student))
         throw refusal(
             "class.exam-closed",
-            "You are no longer enrolled in this course, so its exams are closed to you.",
-            "If you still are, open Drydock from your LMS again.",
+            msg("You are no longer enrolled in this course, so its exams are closed to you."),
+            msg("If you still are, open Drydock from your LMS again."),
         );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from "../../../shared/i18n/message";
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { phaseOf, type ExamResult } from "../../api/exams/model";
 import type { examRoutes } from "../../api/exams/routes";
@@ -26,7 +27,11 @@ function requireOwn(room: Classroom, exam: string, student: number): OwnExam {
 
 function requireChallenges({ catalog }: Classroom, lessons: readonly string[]): void {
     if (!lessons.every(id => catalog.current(id)))
-        throw refusal("class.not-found", "The server was started without this exam's course.", "Tell your instructor.");
+        throw refusal(
+            "class.not-found",
+            msg("The server was started without this exam's course."),
+            msg("Tell your instructor."),
+        );
 }
 
 const changeExam = (room: Classroom, change: () => void): Promise<void> =>
@@ -54,8 +59,8 @@ export const examHandlers: HandlersOf<typeof examRoutes> = {
             if (phaseOf(own, now) !== "open")
                 throw refusal(
                     "class.exam-closed",
-                    "This exam is not open.",
-                    "Check its times, or ask your instructor.",
+                    msg("This exam is not open."),
+                    msg("Check its times, or ask your instructor."),
                 );
             requireChallenges(room, own.lessons);
             updateAttempt(room.db, own, "started_at", now);
@@ -89,7 +94,11 @@ export const examHandlers: HandlersOf<typeof examRoutes> = {
         requireEnrolled(room.db, student.id);
         const { released, attempt, lessons } = requireOwn(room, exam, student.id);
         if (!released)
-            throw refusal("class.exam-closed", "The results are not released yet.", "Wait for your instructor.");
+            throw refusal(
+                "class.exam-closed",
+                msg("The results are not released yet."),
+                msg("Wait for your instructor."),
+            );
         requireChallenges(room, lessons);
         // a student who missed the exam may still take it later
         return { results: attempt ? lessons.map(id => resultIn(room, student.id, id)) : [] };

@@ -1,3 +1,4 @@
+import { msg } from "../../../shared/i18n/message";
 import { LIMITS } from "../../api/limits";
 import type { messageRoutes } from "../../api/messages";
 import { changeStudent, requireStudent } from "../board/targets";
@@ -48,14 +49,14 @@ export const messageHandlers: HandlersOf<typeof messageRoutes> = {
             if (latest === 0 && !handOf(db, student.id))
                 throw refusal(
                     "class.bad-request",
-                    "Nobody has written to you yet.",
-                    "Raise your hand to ask for help.",
+                    msg("Nobody has written to you yet."),
+                    msg("Raise your hand to ask for help."),
                 );
             if (unread >= LIMITS.unreadMessages)
                 throw refusal(
                     "class.quota",
-                    `You have sent ${LIMITS.unreadMessages} messages that nobody has read yet.`,
-                    "Wait for an answer.",
+                    msg("You have sent {limit} messages that nobody has read yet.", { limit: LIMITS.unreadMessages }),
+                    msg("Wait for an answer."),
                 );
             addMessage(db, student.id, { ...draft, at: room.now(), staff: null, quote: null });
         });

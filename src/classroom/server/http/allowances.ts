@@ -1,5 +1,6 @@
 /** Rate and memory limits. They go by student, never by address, so that one student's excess slows only their own. */
 import type { Stop } from "../../../shared/async/lifetime";
+import { msg } from "../../../shared/i18n/message";
 import { LIMITS } from "../../api/limits";
 import { refusal } from "../refusal";
 
@@ -23,14 +24,18 @@ export class Allowances {
         one.at = now;
         const cost = 1 + Math.floor(bytes / LIMITS.bytesPerRequest);
         if (one.tokens < cost || one.inFlight >= LIMITS.concurrentRequests)
-            throw refusal("class.too-fast", "Your browser is sending too much at once.", "It tries again shortly.");
+            throw refusal(
+                "class.too-fast",
+                msg("Your browser is sending too much at once."),
+                msg("It tries again shortly.", undefined, "the browser"),
+            );
         // Results are small, and get through however many files are being uploaded.
         const reserved = bytes > LIMITS.requestBytes ? bytes : 0;
         if (this.#buffered + reserved > LIMITS.bufferedBytes)
             throw refusal(
                 "class.busy",
-                "The class server is busy with other uploads.",
-                "Your browser tries again shortly.",
+                msg("The class server is busy with other uploads."),
+                msg("Your browser tries again shortly."),
             );
         one.tokens -= cost;
         one.inFlight++;

@@ -1,4 +1,5 @@
 /** Whose a request's credential is. Both throw "class.signed-out" if it is nobody's in this class. */
+import { msg } from "../../../shared/i18n/message";
 import type { Access } from "../../api/route";
 import type { Classroom } from "../classroom";
 import type { Staff } from "../data/staff";
@@ -10,8 +11,8 @@ export function studentOf({ db }: Classroom, token: string, expected?: number): 
     if (student && (expected === undefined || student.id === expected)) return student;
     throw refusal(
         "class.signed-out",
-        "This browser is no longer signed in to the class.",
-        "Enter your personal code, or ask your instructor for a new one.",
+        msg("This browser is no longer signed in to the class."),
+        msg("Enter your personal code, or ask your instructor for a new one."),
     );
 }
 

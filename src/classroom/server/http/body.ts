@@ -1,9 +1,18 @@
 /** Reads a request's JSON body, within limits on its size and on the time that it takes. */
 import type { IncomingMessage } from "node:http";
 import * as v from "valibot";
+import { msg, type Translatable } from "../../../shared/i18n/message";
 import { refusal } from "../refusal";
 
-const badRequest = (message: string) => refusal("class.bad-request", message, "Correct it, or reload the page.");
+/** The mistakes in a field that a student's forms let through. */
+const STUDENTS_MISTAKES: readonly Message[] = [
+    msg("The name must contain a letter or a digit."),
+    msg("The text must not be empty."),
+];
+
+const mistake = (sentence: string): Translatable => STUDENTS_MISTAKES.find(({ id }) => id === sentence) ?? sentence;
+
+const badRequest = (message: string) => refusal("class.bad-request", message, msg("Correct it, or reload the page."));
 
 /** From the headers alone, so that nothing has to be read to refuse it. Throws "class.too-large" or "class.bad-request". */
 export function bodySize({ headers }: IncomingMessage, limit: number): number {
@@ -12,7 +21,11 @@ export function bodySize({ headers }: IncomingMessage, limit: number): number {
     if (headers["content-length"] === undefined) throw badRequest("The request needs a Content-Length.");
     const size = Number(headers["content-length"]);
     if (size > limit)
-        throw refusal("class.too-large", `The request has ${size} bytes; the limit is ${limit}.`, "Send less at once.");
+        throw refusal(
+            "class.too-large",
+            msg("The request has {size} bytes; the limit is {limit}.", { size, limit }),
+            msg("Send less at once."),
+        );
     return size;
 }
 
@@ -22,7 +35,13 @@ export function receive(request: IncomingMessage, milliseconds: number): Promise
         const chunks: Buffer[] = [];
         const giveUp = () => {
             clearTimeout(timer);
-            reject(refusal("class.too-slow", "The request did not arrive in time.", "Check the network connection."));
+            reject(
+                refusal(
+                    "class.too-slow",
+                    msg("The request did not arrive in time."),
+                    msg("Check the network connection."),
+                ),
+            );
         };
         const timer = setTimeout(giveUp, milliseconds);
         request.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -66,6 +85,10 @@ export async function readBody<S extends v.GenericSchema>(
     const problem = issue.message.slice(0, 200);
     // the user typed this field, and a reload would lose it
     if (problem.startsWith("must "))
-        throw refusal("class.bad-request", `The ${field.split(".").at(-1)} ${problem}.`, "Correct it and try again.");
+        throw refusal(
+            "class.bad-request",
+            mistake(`The ${field.split(".").at(-1)} ${problem}.`),
+            msg("Correct it and try again."),
+        );
     throw badRequest(`${field}: ${problem}`);
 }

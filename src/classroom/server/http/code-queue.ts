@@ -4,6 +4,7 @@
  * turn, and a connection has one place in the queue.
  */
 import type { Socket } from "node:net";
+import { msg } from "../../../shared/i18n/message";
 import { LIMITS } from "../../api/limits";
 import { refusal } from "../refusal";
 
@@ -18,7 +19,7 @@ export class CodeQueue {
     /** Resolves to false if the connection has closed meanwhile. Throws "class.too-fast" for a pipelined request. */
     turn(connection: Pick<Socket, "destroyed">): Promise<boolean> {
         if (this.#waiting.has(connection))
-            throw refusal("class.too-fast", "A code is still being checked.", "Wait for it, then try again.");
+            throw refusal("class.too-fast", msg("A code is still being checked."), msg("Wait for it, then try again."));
         this.#timer ??= setTimeout(() => this.#admit(), TICK_MS);
         return new Promise(resolve => this.#waiting.set(connection, resolve));
     }

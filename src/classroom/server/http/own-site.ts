@@ -5,6 +5,7 @@
 import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { hostname } from "node:os";
+import { msg } from "../../../shared/i18n/message";
 import { refusal } from "../refusal";
 
 /** Names that nobody can register in the public DNS. */
@@ -27,8 +28,8 @@ export function refuseForeign({ headers, socket }: IncomingMessage, addresses: r
     if (!isEncrypted && !isOurs)
         throw refusal(
             "class.foreign",
-            `The class does not run under the name ${name}.`,
-            "Use the address that your instructor gave you. An instructor can add a name with --address.",
+            msg("The class does not run under the name {name}.", { name }),
+            msg("Use the address that your instructor gave you. An instructor can add a name with --address."),
         );
     const site = headers["sec-fetch-site"];
     const { origin } = headers;
@@ -38,7 +39,9 @@ export function refuseForeign({ headers, socket }: IncomingMessage, addresses: r
     )
         throw refusal(
             "class.foreign",
-            "Only the class's own pages can use the class server.",
-            "Use the address that your instructor gave you. Behind a proxy, an instructor names it with --address.",
+            msg("Only the class's own pages can use the class server."),
+            msg(
+                "Use the address that your instructor gave you. Behind a proxy, an instructor names it with --address.",
+            ),
         );
 }
