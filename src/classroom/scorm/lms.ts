@@ -1,5 +1,6 @@
 /** One session with an LMS, through the SCORM 1.2 run-time API. */
 import { DrydockError } from "../../shared/errors";
+import { msg, type Message } from "../../shared/i18n/message";
 import type { Report } from "./protocol";
 
 /** Some LMSs return booleans and numbers where the standard has strings. */
@@ -18,7 +19,9 @@ export class LmsSession {
 
     /** Throws "scorm.refused". */
     constructor(private readonly api: ScormApi) {
-        this.#expect(api.LMSInitialize(""), "start the activity");
+        this.#expect(api.LMSInitialize(""), (reason, code) =>
+            msg("The LMS could not start the activity: {reason} (error {code}).", { reason, code }),
+        );
         if (this.#get("cmi.core.lesson_status") === "not attempted") this.#set("cmi.core.lesson_status", "incomplete");
         // set now, because a closing tab may not get to it; without it an LMS may drop the suspend data
         this.#set("cmi.core.exit", "suspend");
@@ -52,7 +55,9 @@ export class LmsSession {
         }
         if (completed && !this.completed) this.#set("cmi.core.lesson_status", "completed");
         this.#set("cmi.core.session_time", timespan(performance.now() - this.#began));
-        this.#expect(this.api.LMSCommit(""), "save your results");
+        this.#expect(this.api.LMSCommit(""), (reason, code) =>
+            msg("The LMS could not save your results: {reason} (error {code}).", { reason, code }),
+        );
     }
 
     finish(): void {
@@ -65,16 +70,20 @@ export class LmsSession {
     }
 
     #set(element: string, value: string): void {
-        this.#expect(this.api.LMSSetValue(element, value), `set ${element}`);
+        this.#expect(this.api.LMSSetValue(element, value), (reason, code) =>
+            msg("The LMS could not set {element}: {reason} (error {code}).", { element, reason, code }),
+        );
     }
 
-    #expect(result: unknown, what: string): void {
+    #expect(result: unknown, failure: (reason: string, code: string) => Message): void {
         if (String(result) === "true") return;
         const code = String(this.api.LMSGetLastError());
         throw new DrydockError(
             "scorm.refused",
-            `The LMS could not ${what}: ${this.api.LMSGetErrorString(code)} (error ${code}).`,
-            "Sign in to the LMS again, then open this activity. Your work is saved in this browser and will be reported then.",
+            failure(String(this.api.LMSGetErrorString(code)), code),
+            msg(
+                "Sign in to the LMS again, then open this activity. Your work is saved in this browser and will be reported then.",
+            ),
         );
     }
 }

@@ -41,8 +41,13 @@ export const fromLauncher = v.variant("kind", [
         // some LMSs allow more than the standard, and another package may have written it
         suspendData: v.pipe(v.string(), v.maxLength(64_000)),
     }),
-    /** The response to a report. `error`: why the LMS did not store it. */
-    v.object({ ...envelope, kind: v.literal("stored"), error: v.optional(v.pipe(v.string(), v.maxLength(1000))) }),
+    /** The response to a report. `error`: why the LMS did not store it; `text`: the same, for `storedText`. */
+    v.object({
+        ...envelope,
+        kind: v.literal("stored"),
+        error: v.optional(v.pipe(v.string(), v.maxLength(1000))),
+        text: v.optional(v.unknown()),
+    }),
 ]);
 
 const report = {

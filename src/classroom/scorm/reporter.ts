@@ -3,6 +3,7 @@ import { asDrydockError, type DrydockError } from "../../shared/errors";
 import { oneAtATime } from "../../shared/async/exclusively";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { ProgressStore } from "../../shared/storage/stores";
+import { msg } from "../../shared/i18n/message";
 import type { Report } from "./protocol";
 import { reportOf, withResults, type CountedLesson } from "./results";
 import type { Suspended } from "./suspend-data";
@@ -60,8 +61,8 @@ export class Reporter {
                     asDrydockError(
                         thrown,
                         "scorm.not-reported",
-                        "Your results could not be reported to the LMS.",
-                        "Open the activity in the LMS again.",
+                        msg("Your results could not be reported to the LMS."),
+                        msg("Open the activity in the LMS again."),
                     ),
                 );
             }

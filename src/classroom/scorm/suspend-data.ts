@@ -4,6 +4,7 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { SUSPEND_DATA_LIMIT } from "./protocol";
 
 export interface StepResult {
@@ -70,15 +71,15 @@ export function readSuspendData(text: string): Suspended | undefined {
     if (Number(/^drydock(\d+)\./.exec(text)?.[1]) > FORMAT)
         throw new DrydockError(
             "scorm.newer",
-            "A newer version of Drydock saved your results in the LMS, so this one does not report to it.",
-            "Tell your instructor. Your work is still saved in this browser.",
+            msg("A newer version of Drydock saved your results in the LMS, so this one does not report to it."),
+            msg("Tell your instructor. Your work is still saved in this browser."),
         );
     const [, seed, entries = ""] = /^drydock1\.([0-9a-f]{16})\.([\w-]*)$/.exec(text) ?? [];
     if (seed === undefined)
         throw new DrydockError(
             "scorm.damaged",
-            "The results that the LMS has saved for you cannot be read.",
-            "They are set aside in this browser. Your score stays, and new results are reported as usual.",
+            msg("The results that the LMS has saved for you cannot be read."),
+            msg("They are set aside in this browser. Your score stays, and new results are reported as usual."),
         );
     const steps = new Map<string, StepResult>();
     for (let at = 0; at + ENTRY_LENGTH <= entries.length; at += ENTRY_LENGTH)

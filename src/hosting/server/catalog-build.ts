@@ -16,17 +16,20 @@ const entryOf = ({ msgctxt, msgid, msgstr }: PoItem): [string, string] => [
     msgstr[0]!,
 ];
 
-/** The few messages of embed.js, by language. They are part of it, since it loads nothing before a sandbox starts. */
-export const embedLabels = (): Record<string, Record<string, string>> =>
+/** The translations of the messages in these files or folders, by language. */
+export const labelsOf = (...paths: string[]): Record<string, Record<string, string>> =>
     Object.fromEntries(
         readdirSync(CATALOGS)
             .filter(name => name.endsWith(".po"))
             .map(name => {
                 const items = translatedItems(readFileSync(join(CATALOGS, name), "utf8"));
-                const own = items.filter(({ references }) => references.join(" ").includes("src/web/embed/"));
+                const own = items.filter(({ references }) => paths.some(path => references.join(" ").includes(path)));
                 return [basename(name, ".po"), Object.fromEntries(own.map(entryOf))];
             }),
     );
+
+/** The few messages of embed.js. They are part of it, since it loads nothing before a sandbox starts. */
+export const embedLabels = (): Record<string, Record<string, string>> => labelsOf("src/web/embed/");
 
 export const catalogs = (): Plugin => ({
     name: "drydock-catalogs",

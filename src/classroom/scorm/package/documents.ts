@@ -55,9 +55,9 @@ export const launchPage = (about: ScormPackage): string => `<!doctype html>
     <body data-package="${escapeHtml(JSON.stringify(about))}">
         <main>
             <h1>${escapeHtml(about.title)}</h1>
-            <p>The lessons open in a new tab. Keep this page open while you work: it passes your results to the LMS.</p>
-            <p>Your files and containers stay in this browser. On another computer you get back your passed steps and points.</p>
-            <button id="open" hidden>Open the lessons</button>
+            <p id="about"></p>
+            <p id="storage"></p>
+            <button id="open" hidden></button>
             <p id="status" role="status"></p>
         </main>
         <script src="${LAUNCH_SCRIPT}"></script>

@@ -8,6 +8,7 @@ import { root } from "../../../shared/node/project";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { indexPath } from "../../../course/format/lesson-address";
 import { readIndex } from "../../../course/format/packaging/packed-course";
+import { labelsOf } from "../../../hosting/server/catalog-build";
 import { bytesOf } from "../../../hosting/site/content";
 import type { SiteFile } from "../../../hosting/site/site-file";
 import type { Content } from "../../../hosting/site/site-options";
@@ -75,6 +76,9 @@ async function launchScript(): Promise<string> {
         format: "iife",
         target: "es2022",
         write: false,
+        define: {
+            LAUNCHER_LABELS: JSON.stringify(labelsOf("src/web/app/scorm/launcher.ts", "src/classroom/scorm/lms.ts")),
+        },
         // for src/shared/browser/site.ts, which is imported but not used here
         logOverride: { "empty-import-meta": "silent" },
     });

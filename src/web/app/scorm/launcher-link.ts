@@ -1,6 +1,8 @@
 /** The page's end of the messages to the launcher that opened it. */
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
+import { msg, sentences, type Translatable } from "../../../shared/i18n/message";
+import { storedText } from "../../../shared/i18n/stored-text";
 import {
     ENVELOPE,
     fromLauncher,
@@ -19,11 +21,11 @@ export interface LauncherLink {
 /** Milliseconds. The launcher's tab is in the background, and its commit waits for the LMS's server. */
 const PATIENCE = { start: 10_000, stored: 60_000 };
 
-const notReported = (why: string): DrydockError =>
+const notReported = (why: Translatable): DrydockError =>
     new DrydockError(
         "scorm.not-reported",
-        `Your results are not reaching the LMS. ${why}`,
-        "Your work is saved in this browser. Open the activity in the LMS again to report it.",
+        sentences(msg("Your results are not reaching the LMS."), why),
+        msg("Your work is saved in this browser. Open the activity in the LMS again to report it."),
     );
 
 /** Resolves to the first message of the launcher for which `pick` returns a value. */
@@ -34,7 +36,9 @@ function hear<T>(
 ): Promise<T> {
     return new Promise((resolve, reject) => {
         const signal = AbortSignal.timeout(milliseconds);
-        signal.addEventListener("abort", () => reject(notReported("Its page does not respond.")));
+        signal.addEventListener("abort", () =>
+            reject(notReported(msg("Its page does not respond.", undefined, "the LMS's page"))),
+        );
         const listener = ({ source, origin, data }: MessageEvent<unknown>): void => {
             const parsed = v.safeParse(fromLauncher, data);
             const picked = source === launcher && parsed.success ? pick(parsed.output, origin) : undefined;
@@ -49,23 +53,24 @@ function hear<T>(
 /** `profile`: the one that the page is in. Rejects with "scorm.not-reported". */
 export async function linkToLauncher(profile: string): Promise<LauncherLink> {
     const launcher = window.opener as Window | null;
-    if (!launcher || launcher.closed) throw notReported("This tab is not connected to its page.");
+    if (!launcher || launcher.closed)
+        throw notReported(msg("This tab is not connected to its page.", undefined, "the LMS's page"));
     const heard = hear(launcher, PATIENCE.start, (start, origin) =>
         start.kind === "start" ? { start, origin } : undefined,
     );
     launcher.postMessage({ ...ENVELOPE, kind: "ready" }, "*");
     const { start, origin } = await heard;
-    if (lmsProfile(origin, start.student) !== profile) throw notReported("This tab belongs to another account.");
+    if (lmsProfile(origin, start.student) !== profile) throw notReported(msg("This tab belongs to another account."));
     return {
         start,
         async report(report) {
-            if (launcher.closed) throw notReported("Its page was closed.");
+            if (launcher.closed) throw notReported(msg("Its page was closed.", undefined, "the LMS's page"));
             const stored = hear(launcher, PATIENCE.stored, (message, from) =>
                 message.kind === "stored" && from === origin ? message : undefined,
             );
             launcher.postMessage({ ...ENVELOPE, kind: "report", ...report }, origin);
-            const { error } = await stored;
-            if (error !== undefined) throw notReported(error);
+            const { error, text } = await stored;
+            if (error !== undefined) throw notReported(storedText(text, error));
         },
     };
 }

@@ -3,15 +3,34 @@
  * its own storage, and passes the results from there to the LMS.
  */
 import * as v from "valibot";
-import { DrydockError, messageOf } from "../../../shared/errors";
+import { messageOf, textOf, textWithAdviceOf } from "../../../shared/errors";
 import { LMS_QUERY } from "../../../shared/browser/profile";
+import { bestLanguage } from "../../../shared/i18n/best-language";
+import { provideCatalog, t, translate } from "../../../shared/i18n/translate";
+import { msg, sentences } from "../../../shared/i18n/message";
 import { LmsSession, type ScormApi } from "../../../classroom/scorm/lms";
 import { ENVELOPE, fromPage, lmsProfile, packageSchema, type LauncherMessage } from "../../../classroom/scorm/protocol";
 
+/** Translations by language, which write-scorm.ts builds in: the site may be on another origin. */
+declare const LAUNCHER_LABELS: Record<string, Record<string, string>>;
+
 const element = (id: string): HTMLElement => document.getElementById(id)!;
 const say = (text: string): void => void (element("status").textContent = text);
-const explain = (thrown: unknown): string =>
-    thrown instanceof DrydockError ? `${thrown.message} ${thrown.advice}` : messageOf(thrown);
+const explain = (thrown: unknown): string => translate(textWithAdviceOf(thrown));
+
+function introduce(): void {
+    const language = bestLanguage(navigator.languages, ["en", ...Object.keys(LAUNCHER_LABELS)]) ?? "en";
+    const messages = new Map(Object.entries(LAUNCHER_LABELS[language] ?? {}));
+    provideCatalog(() => ({ language, locale: language, messages }));
+    document.documentElement.lang = language;
+    element("about").textContent = t(
+        "The lessons open in a new tab. Keep this page open while you work: it passes your results to the LMS.",
+    );
+    element("storage").textContent = t(
+        "Your files and containers stay in this browser. On another computer you get back your passed steps and points.",
+    );
+    element("open").textContent = t("Open the lessons");
+}
 
 /** The standard's search: up through the frames, then up from the window that opened the top one. */
 function findApi(): ScormApi | undefined {
@@ -29,13 +48,16 @@ function findApi(): ScormApi | undefined {
 }
 
 const standing = ({ score, completed }: LmsSession): string =>
-    [score === undefined ? "" : `Your score: ${score} %.`, completed ? "Completed." : ""].join(" ").trim();
+    translate(
+        sentences(score !== undefined && msg("Your score: {score} %.", { score }), completed && msg("Completed.")),
+    );
 
 function launch(): void {
     const { page, lessons } = v.parse(packageSchema, JSON.parse(document.body.dataset.package!));
     const address = new URL(page, location.href);
     const api = findApi();
-    if (!api) return say("No LMS was found. Upload this package to your LMS as a SCORM activity, and open it there.");
+    if (!api)
+        return say(t("No LMS was found. Upload this package to your LMS as a SCORM activity, and open it there."));
     const lms = new LmsSession(api);
     address.searchParams.set(LMS_QUERY, lmsProfile(location.origin, lms.student));
     addEventListener("pagehide", () => lms.finish(), { once: true });
@@ -47,7 +69,7 @@ function launch(): void {
     element("open").addEventListener("click", () => {
         if (tab && !tab.closed) return tab.focus();
         tab = window.open(address);
-        if (!tab) say("The browser blocked the new tab. Allow pop-ups for this site, then try again.");
+        if (!tab) say(t("The browser blocked the new tab. Allow pop-ups for this site, then try again."));
     });
     addEventListener("message", ({ source, origin, data }: MessageEvent<unknown>) => {
         const parsed = v.safeParse(fromPage, data);
@@ -60,12 +82,13 @@ function launch(): void {
             post({ ...ENVELOPE, kind: "stored" });
         } catch (thrown) {
             say(explain(thrown));
-            post({ ...ENVELOPE, kind: "stored", error: messageOf(thrown).slice(0, 1000) });
+            post({ ...ENVELOPE, kind: "stored", error: messageOf(thrown).slice(0, 1000), text: textOf(thrown) });
         }
     });
 }
 
 try {
+    introduce();
     launch();
 } catch (thrown) {
     say(explain(thrown));

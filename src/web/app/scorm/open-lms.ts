@@ -7,6 +7,7 @@ import type { CountedLesson } from "../../../classroom/scorm/results";
 import { readSuspendData, type Suspended } from "../../../classroom/scorm/suspend-data";
 import type { KeptValues } from "../../../shared/storage/saved-values";
 import type { OpenedStorage } from "../../../shared/storage/open";
+import { msg } from "../../../shared/i18n/message";
 import type { Lessons } from "../courses/lessons";
 import { linkToLauncher } from "./launcher-link";
 
@@ -20,7 +21,12 @@ export interface OpenLms {
 type Tell = (error: DrydockError) => void;
 
 const unconnected = (thrown: unknown): DrydockError =>
-    asDrydockError(thrown, "scorm.failed", "Drydock could not connect to the LMS.", "Open the activity there again.");
+    asDrydockError(
+        thrown,
+        "scorm.failed",
+        msg("Drydock could not connect to the LMS."),
+        msg("Open the activity there again."),
+    );
 
 /** undefined: nothing will be reported, and the student has been told why. */
 export async function openLms(kept: KeptValues, tell: Tell): Promise<OpenLms | undefined> {
@@ -72,8 +78,10 @@ async function counted(ids: readonly string[], lessons: Pick<Lessons, "loadIndex
         if (lesson) return { ...lesson, scoring: course?.scoring, practice: course?.practice ?? false };
         throw new DrydockError(
             "scorm.lesson-gone",
-            `The LMS grades the lesson "${id}", which this site no longer has, so no results are reported.`,
-            "Ask your instructor to upload a new SCORM package. Your work is saved in this browser.",
+            msg('The LMS grades the lesson "{lesson}", which this site no longer has, so no results are reported.', {
+                lesson: id,
+            }),
+            msg("Ask your instructor to upload a new SCORM package. Your work is saved in this browser."),
         );
     });
     return Promise.all(read);
