@@ -1,6 +1,7 @@
 /** Imports a course of another format: converts, chooses images, and says what its author must know. */
 import { basename, posix } from "node:path";
 import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
+import { english } from "../../shared/i18n/translate";
 import { lintedKinds } from "../../course/checks/reference/remarks";
 import type { FileContent } from "../../course/format/file-tree";
 import { newCourseId } from "../../course/format/new-ids";
@@ -17,7 +18,6 @@ import type { SourceFiles } from "./source";
 import { setAside } from "./unavailable";
 import { makeProseValid } from "./valid-prose";
 import { nameFor } from "./words";
-import { plural } from "../../shared/text/plural";
 
 export const formats = ["killercoda", "labspace"] as const;
 export type Format = (typeof formats)[number];
@@ -81,7 +81,7 @@ export function importCourse(options: ImportOptions): Imported {
             ? lessons[0]!.draft
             : {
                   title: titleFrom(sourceName),
-                  summary: `Imported from ${sourceName}: ${plural(lessons.length, "lesson")}.`,
+                  summary: `Imported from ${sourceName}: ${english("{count} {count, plural, one {lesson} other {lessons}}", { count: lessons.length })}.`,
               };
     const name = basename(sourceName) || title;
     const id = nameFor(name, new Set(), "imported");

@@ -1,6 +1,6 @@
 /** Which lessons must be solved: those without a valid recorded pass. */
+import { english } from "../../shared/i18n/translate";
 import { describeStanding, type Standing } from "./pass";
-import { plural } from "../../shared/text/plural";
 
 export interface Due {
     lesson: string;
@@ -22,7 +22,7 @@ export function dueTable(all: readonly Due[]): string {
         some.map(({ lesson, why }) => `  ${lesson.padEnd(width)}  ${why}\n`).join("");
     const [solved, left] = [all.filter(({ due }) => due), all.filter(({ due }) => !due)];
     return [
-        `Solving ${solved.length} of ${plural(all.length, "lesson")}:\n${lines(solved)}`,
+        `Solving ${solved.length} of ${english("{count} {count, plural, one {lesson} other {lessons}}", { count: all.length })}:\n${lines(solved)}`,
         left.length === 0 ? "" : `Left out:\n${lines(left)}`,
     ].join("");
 }

@@ -1,5 +1,5 @@
+import { english } from "../../shared/i18n/translate";
 import type { Tried } from "../../course/runner/author";
-import { plural } from "../../shared/text/plural";
 
 /** How many lines of an answer are shown. */
 const SHOWN = 10;
@@ -26,7 +26,12 @@ export function triedText(tried: readonly Tried[], all = false): string {
         ...(result.status === "fail" && result.excerpt ? [indent(result.excerpt)] : []),
     ]);
     const passed = tried.filter(({ result }) => result.result.status === "pass").length;
-    return [...seen, ...results, "", `${passed} of ${plural(tried.length, "check")} passed.`].join("\n");
+    return [
+        ...seen,
+        ...results,
+        "",
+        `${passed} of ${english("{count} {count, plural, one {check} other {checks}}", { count: tried.length })} passed.`,
+    ].join("\n");
 }
 
 /** A log by its last lines, and what an engine describes by its first. */
@@ -36,8 +41,14 @@ function shortened(answer: string): string {
     const more = lines.length - SHOWN;
     if (more <= 0) return lines.join("\n");
     return isData
-        ? [...lines.slice(0, SHOWN), `… ${plural(more, "more line")}: --all shows them`].join("\n")
-        : [`… ${plural(more, "line")} before: --all shows them`, ...lines.slice(-SHOWN)].join("\n");
+        ? [
+              ...lines.slice(0, SHOWN),
+              `… ${english("{count} {count, plural, one {more line} other {more lines}}", { count: more })}: --all shows them`,
+          ].join("\n")
+        : [
+              `… ${english("{count} {count, plural, one {line} other {lines}}", { count: more })} before: --all shows them`,
+              ...lines.slice(-SHOWN),
+          ].join("\n");
 }
 
 const indent = (text: string): string =>

@@ -1,6 +1,6 @@
 /** What a course costs in time: each step, and the slowest commands. */
+import { english } from "../../shared/i18n/translate";
 import type { StepReport } from "../solver/solve-run";
-import { plural } from "../../shared/text/plural";
 
 export interface LessonCosts {
     lesson: string;
@@ -55,7 +55,7 @@ export function keptSizes(lessons: readonly { steps: readonly Pick<StepReport, "
         .sort((one, other) => one - other);
     if (sizes.length === 0) return "No machine was kept.\n";
     const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
-    return `Kept after ${plural(sizes.length, "step")}: median ${megabytes(sizes[sizes.length >> 1]!)}, largest ${megabytes(sizes.at(-1)!)}.\n`;
+    return `Kept after ${english("{count} {count, plural, one {step} other {steps}}", { count: sizes.length })}: median ${megabytes(sizes[sizes.length >> 1]!)}, largest ${megabytes(sizes.at(-1)!)}.\n`;
 }
 
 function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string): [string, Item[]][] {

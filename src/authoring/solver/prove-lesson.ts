@@ -1,5 +1,6 @@
 /** Solves one lesson in fresh machines and tells how it goes. */
 import pLimit from "p-limit";
+import { english } from "../../shared/i18n/translate";
 import type { Lesson } from "../../course/format/lesson";
 import { FreshMachines } from "./fresh-machines";
 import { InTurn } from "./in-turn";
@@ -11,7 +12,6 @@ import { resultsOf, runSolution, type StepReport } from "./solve-run";
 import type { OpenTarget } from "./guest-target";
 import { runCopied, type CopiedReport } from "./students/copied";
 import { blocksOf } from "./prose/blocks";
-import { plural } from "../../shared/text/plural";
 
 /** Solves it in `runs` fresh machines, or until a step is broken. */
 export async function proveLesson(
@@ -94,7 +94,7 @@ export async function proveLesson(
         [copied] = await inRoom(() => inMachine("with another student's solution", copy));
         const { problem, passed: steps } = copied!;
         say(
-            `\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${plural(lesson.steps.length, "step")}` : `BROKEN. ${problem}`}\n`,
+            `\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${english("{count} {count, plural, one {step} other {steps}}", { count: lesson.steps.length })}` : `BROKEN. ${problem}`}\n`,
         );
     }
     const passed = results.status === "pass" && !isBroken([...(prose ?? []), ...(copied ? [copied] : [])]);
@@ -168,7 +168,9 @@ function stepLines(report: StepReport, verbose: boolean): string {
 const million = (instructions: number) => (instructions === 0 ? "" : `${instructions} M`);
 
 const refused = (wrong: readonly string[]) =>
-    wrong.length === 0 ? "" : `, refuses ${wrong.length} wrong answer${wrong.length === 1 ? "" : "s"}`;
+    wrong.length === 0
+        ? ""
+        : `, refuses ${english("{count} {count, plural, one {wrong answer} other {wrong answers}}", { count: wrong.length })}`;
 
 const kept = (bytes: number | undefined) =>
     bytes === undefined ? "" : `, kept in ${(bytes / 1e6).toFixed(1)} MB and continued`;

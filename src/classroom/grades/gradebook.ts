@@ -1,7 +1,7 @@
 /** Writes marks: into the roster that an LMS exported, or into a CSV file of our own. */
 import type { Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
-import { plural } from "../../shared/text/plural";
+import { english } from "../../shared/i18n/translate";
 import { sumPoints } from "../../course/runner/scoring/score";
 import { findColumn, onlyColumn, statedMaximum, type WantedColumn } from "./grade-columns";
 import { leftOutNotes, optionNotes } from "./import-notes";
@@ -174,7 +174,9 @@ function fillSheet(roster: Roster, columns: readonly GradebookColumn[]): FilledS
             notes.push(`The roster says that "${header[at]}" is out of ${stated}, but you gave ${most}.`);
         }
         if (most !== column.possible)
-            notes.push(`Scaled "${header[at]}" from ${column.possible} to ${plural(most, "point")}.`);
+            notes.push(
+                `Scaled "${header[at]}" from ${column.possible} to ${english("{count} {count, plural, one {point} other {points}}", { count: most })}.`,
+            );
         for (const [student, points] of [...column.points].filter(([one]) => hasMark(one, column)))
             for (const row of student.rows.map(place => rows[place]!)) {
                 const before = valueOf(row[at]);

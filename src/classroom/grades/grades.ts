@@ -1,6 +1,6 @@
 /** The marks of a class, from its hand-ins. */
+import { english } from "../../shared/i18n/translate";
 import { sumPoints } from "../../course/runner/scoring/score";
-import { plural } from "../../shared/text/plural";
 import { flagSentences, stepsToDecide, type Decision } from "../hand-in/copy-flags";
 import type { Outline } from "../outline/outline";
 import { CopyFinder } from "./copies";
@@ -181,7 +181,7 @@ function graded(
         const reported = found.map(mark => pointsOf(mark).reported);
         const better =
             Math.max(...reported) > reported.at(-1)!
-                ? ` An earlier one reports ${plural(Math.max(...reported), "point")}.`
+                ? ` An earlier one reports ${english("{count} {count, plural, one {point} other {points}}", { count: Math.max(...reported) })}.`
                 : "";
         const note = `They handed in ${lesson.id} ${found.length} times; the latest counts.${better}`;
         notes.push(note);

@@ -1,4 +1,5 @@
 /** What an instructor should know before importing a filled roster into the LMS. */
+import { english } from "../../shared/i18n/translate";
 import { describe } from "./roster/match";
 import type { Roster, RosterStudent } from "./roster/roster";
 
@@ -20,6 +21,6 @@ export function leftOutNotes(students: readonly RosterStudent[], why: string): s
     const names = students.slice(0, NAMES_SHOWN).map(describe);
     if (students.length > names.length) names.push(`and ${students.length - names.length} more`);
     return [
-        `Left out ${students.length} ${students.length === 1 ? "student" : "students"} ${why}: ${names.join(", ")}.`,
+        `Left out ${english("{count} {count, plural, one {student} other {students}}", { count: students.length })} ${why}: ${names.join(", ")}.`,
     ];
 }

@@ -9,7 +9,7 @@ import { needsReview, rubricRunSchema, type RubricRun } from "../../course/proje
 import { isSubmitted } from "../../course/project/submitted-files";
 import { messageOf } from "../../shared/errors";
 import { writeOutput } from "../../shared/node/caller-path";
-import { plural } from "../../shared/text/plural";
+import { english } from "../../shared/i18n/translate";
 import type { GradedStudent } from "../grades/grades";
 import { submittedEvidence, untestable } from "../grades/marking/assessment";
 import { areSimilar, fingerprintOf, type Fingerprint } from "../grades/marking/similarity";
@@ -122,7 +122,9 @@ export async function testProjects(projects: readonly ClassProject[], options: P
     if (due.length === 0) return;
     await mkdir(folder, { recursive: true });
     await options.prepare([...new Set(due.map(({ project }) => project.lesson))]);
-    say(`Testing ${plural(due.length, "submission")}, ${options.jobs} at a time.`);
+    say(
+        `Testing ${english("{count} {count, plural, one {submission} other {submissions}}", { count: due.length })}, ${options.jobs} at a time.`,
+    );
     const inTurn = pLimit(options.jobs);
     let done = 0;
     await Promise.all(

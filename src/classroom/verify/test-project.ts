@@ -7,7 +7,7 @@ import { runRubric, type RubricOptions } from "../../course/project/run-rubric";
 import type { ProjectFiles } from "../../course/project/submitted-files";
 import type { HeadlessOptions } from "../../image/headless/headless";
 import { DrydockError } from "../../shared/errors";
-import { plural } from "../../shared/text/plural";
+import { english } from "../../shared/i18n/translate";
 import { openContained } from "./contained-guest";
 
 export interface TestOptions extends Pick<HeadlessOptions, "mirror" | "buildPack">, Pick<RubricOptions, "onItem"> {
@@ -27,7 +27,7 @@ export function testProject(
         const timeout = new AbortController();
         const late = new DrydockError(
             "project.timeout",
-            `The tests did not finish within ${plural(milliseconds / 60_000, "minute")}.`,
+            `The tests did not finish within ${english("{count} {count, plural, one {minute} other {minutes}}", { count: milliseconds / 60_000 })}.`,
             "Review it by hand, or raise --time-limit.",
         );
         const timer = setTimeout(() => timeout.abort(late), milliseconds);

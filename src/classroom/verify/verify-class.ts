@@ -4,6 +4,7 @@ import type { SandboxRouter, StartSandbox } from "../../authoring/solve/sandbox-
 import type { Lesson } from "../../course/format/lesson";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { StoredProgress } from "../../shared/storage/stores";
+import { english } from "../../shared/i18n/translate";
 import type { GradedStudent } from "../grades/grades";
 import { mergeVerdicts, withStatus, type Verdicts } from "../grades/marking/verdicts";
 import { pointsOf, type Mark } from "../grades/marks";
@@ -65,7 +66,7 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
         }
     if (due.length === 0) return;
     await options.prepare([...new Set(due.map(({ lesson }) => lesson))]);
-    const count = `${due.length} ${due.length === 1 ? "challenge" : "challenges"}`;
+    const count = english("{count} {count, plural, one {challenge} other {challenges}}", { count: due.length });
     say(
         options.sandboxes
             ? `Replaying ${count} on sandboxes, up to ${options.jobs} at a time.`

@@ -19,7 +19,7 @@ import { withFrozenCourses } from "../../image/headless/frozen/scope";
 import { asDrydockError, DrydockError } from "../../shared/errors";
 import { callerPath } from "../../shared/node/caller-path";
 import { usage } from "../../shared/node/usage";
-import { plural } from "../../shared/text/plural";
+import { english } from "../../shared/i18n/translate";
 import { buildPack } from "../build/on-demand";
 import type { Command } from "../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
@@ -66,7 +66,9 @@ ${mirrorHelp}`,
         });
         const selection = await select(entries, folder);
         if (selection.links.length > 0)
-            console.error(`Left out: ${plural(selection.links.length, "link")}, such as ${selection.links[0]!}.`);
+            console.error(
+                `Left out: ${english("{count} {count, plural, one {link} other {links}}", { count: selection.links.length })}, such as ${selection.links[0]!}.`,
+            );
         const files = await readSelection(selection);
 
         await ensurePacks(packsOfLesson(lesson));

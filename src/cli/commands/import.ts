@@ -12,8 +12,8 @@ import { readLessons } from "../../authoring/read-lessons";
 import { lintedKinds } from "../../course/checks/reference/remarks";
 import { callerPath } from "../../shared/node/caller-path";
 import { usage } from "../../shared/node/usage";
+import { english } from "../../shared/i18n/translate";
 import type { Command } from "../command";
-import { plural } from "../../shared/text/plural";
 
 export const importLessons: Command = {
     name: "import",
@@ -86,8 +86,13 @@ Fails if nothing could be imported, and exits with status 1 if the linter finds 
             if (skipped.length > 0) console.log(`\nSkipped:\n  ${skipped.join("\n  ")}`);
             const clusters = lessons.filter(({ needs }) => needs === "kubernetes").map(({ id }) => id);
             if (clusters.length > 0) console.log(`\nThese got a Kubernetes cluster:\n  ${clusters.join("\n  ")}`);
-            const lint = wrong.length === 0 ? "the linter has no problems" : plural(wrong.length, "problem");
-            console.log(`\n${plural(lessons.length, "lesson")}, ${plural(notes.length, "thing")} to look at, ${lint}.`);
+            const lint =
+                wrong.length === 0
+                    ? "the linter has no problems"
+                    : english("{count} {count, plural, one {problem} other {problems}}", { count: wrong.length });
+            console.log(
+                `\n${english("{count} {count, plural, one {lesson} other {lessons}}", { count: lessons.length })}, ${english("{count} {count, plural, one {thing} other {things}}", { count: notes.length })} to look at, ${lint}.`,
+            );
         }
         return wrong.length === 0 ? 0 : 1;
     },

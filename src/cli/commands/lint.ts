@@ -1,5 +1,6 @@
 /** `lint [lesson…]`: finds mistakes in lessons and prints file, line and what to do. */
 import { parseArgs } from "node:util";
+import { english } from "../../shared/i18n/translate";
 import { checkReference } from "../../course/checks/reference/reference";
 import { lintedKinds } from "../../course/checks/reference/remarks";
 import { lessonReference } from "../../course/format/schema/field-reference";
@@ -8,7 +9,6 @@ import { bundledImages } from "../../authoring/bundled-images";
 import { withFrozenImages } from "../../authoring/frozen/needs";
 import { formatProblems, lintCourse } from "../../authoring/lint/lint";
 import { chooseFrom, inCourse, readCourses, remarkOnAbout } from "../../authoring/course-folder";
-import { plural } from "../../shared/text/plural";
 
 export const lint: Command = {
     name: "lint",
@@ -69,10 +69,15 @@ called with wrong arguments.
             const notes = problems.filter(problem => problem.note).length;
             const places = new Set(problems.filter(problem => !problem.note).map(problem => problem.file)).size;
             const told = [
-                wrong === 0 ? "no problems" : plural(wrong, "problem") + (places > 1 ? ` in ${places} files` : ""),
-                ...(notes > 0 ? [plural(notes, "note")] : []),
+                wrong === 0
+                    ? "no problems"
+                    : english("{count} {count, plural, one {problem} other {problems}}", { count: wrong }) +
+                      (places > 1 ? ` in ${places} files` : ""),
+                ...(notes > 0 ? [english("{count} {count, plural, one {note} other {notes}}", { count: notes })] : []),
             ];
-            console.log(`${plural(lessons.length, "lesson")}, ${told.join(", ")}.`);
+            console.log(
+                `${english("{count} {count, plural, one {lesson} other {lessons}}", { count: lessons.length })}, ${told.join(", ")}.`,
+            );
         }
         return wrong === 0 ? 0 : 1;
     },

@@ -11,7 +11,7 @@ import {
 } from "../../../course/workspace/transfer/incoming";
 import { TOTAL_LIMIT } from "../../../course/workspace/workspace";
 import { DrydockError } from "../../../shared/errors";
-import { plural } from "../../../shared/text/plural";
+import { english } from "../../../shared/i18n/translate";
 import { HAND_IN_ENDING, HAND_IN_LIMIT, readHandIn } from "../../hand-in/hand-in";
 import { entriesIn, zipEntries } from "./entries";
 
@@ -120,7 +120,10 @@ export async function findProject(entries: readonly Incoming[], wanted: WantedPr
     const project = await unwrapped(entries, wanted, notes, 0);
     const selection = await select(project, "The submission");
     const { links } = selection;
-    if (links.length > 0) notes.push(`Left out: ${plural(links.length, "link")}, such as ${links[0]!}.`);
+    if (links.length > 0)
+        notes.push(
+            `Left out: ${english("{count} {count, plural, one {link} other {links}}", { count: links.length })}, such as ${links[0]!}.`,
+        );
     const history = project.filter(
         (entry): entry is IncomingFile =>
             entry.kind === "file" &&

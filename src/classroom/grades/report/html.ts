@@ -1,4 +1,5 @@
 /** The report: one HTML file without scripts that loads nothing. */
+import { english } from "../../../shared/i18n/translate";
 import { STATUS_WORDS } from "../../../course/project/results";
 import type { HelpUsed } from "../../../course/runner/scoring/help";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
@@ -48,13 +49,12 @@ function time(at: number): string {
         : `${date.toISOString().slice(0, 16).replace("T", " ")} UTC`;
 }
 
-const count = (number: number, one: string, several = `${one}s`): string => `${number} ${number === 1 ? one : several}`;
-
 const helpWords = ({ hints, solutionsShown, solutionsApplied, wrongGuesses }: HelpUsed): string =>
     [
-        hints > 0 && count(hints, "hint"),
+        hints > 0 && english("{count} {count, plural, one {hint} other {hints}}", { count: hints }),
         solutionsShown > 0 && (solutionsApplied > 0 ? "solution applied" : "solution shown"),
-        wrongGuesses > 0 && count(wrongGuesses, "wrong guess", "wrong guesses"),
+        wrongGuesses > 0 &&
+            english("{count} {count, plural, one {wrong guess} other {wrong guesses}}", { count: wrongGuesses }),
     ]
         .filter(Boolean)
         .join(", ");
@@ -88,7 +88,7 @@ export function reportHtml(grades: Grades, gradebookNotes: readonly string[], at
 <style>${STYLE}</style>
 <main>
 <h1>Grades</h1>
-<p>${count(students.length, "student")}, ${count(lessons.length, "lesson")}. Written ${time(at)}.
+<p>${english("{count} {count, plural, one {student} other {students}}", { count: students.length })}, ${english("{count} {count, plural, one {lesson} other {lessons}}", { count: lessons.length })}. Written ${time(at)}.
 A <b>self-reported</b> mark comes from the student's file, which they can edit. For a <b>verified</b> mark, their work
 was replayed in a fresh VM and passed your checks. Times and help used are always self-reported.</p>
 <p>${grades.layouts.notes.join(" ")}</p>

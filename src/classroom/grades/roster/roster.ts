@@ -1,5 +1,6 @@
 /** The students in an LMS's gradebook export, or in a plain list. */
 import { DrydockError } from "../../../shared/errors";
+import { english } from "../../../shared/i18n/translate";
 import { headingKey, isBlank, isEmail, isFilled, valueOf, type Row } from "./cells";
 import { GROUP, rolesByContent, rolesByHeading, type Role } from "./columns";
 import { isMisread } from "./encoding";
@@ -105,7 +106,7 @@ export function describeRoster({ kind, students, sheet, skipped }: Roster): stri
               ? "a Moodle grading worksheet"
               : `a ${LMS_NAMES[kind]} gradebook export`;
     const source = sheet.name === undefined ? "The roster" : `The roster's sheet "${tidy(sheet.name)}"`;
-    const count = `${students.length} ${students.length === 1 ? "student" : "students"}`;
+    const count = english("{count} {count, plural, one {student} other {students}}", { count: students.length });
     const shown = skipped
         .slice(0, SKIPPED_SHOWN)
         .map(at => `row ${at + 1} (${tidy(sheet.rows[at]!.find(isFilled)!).slice(0, 40)})`);

@@ -1,5 +1,5 @@
 /** Tells an instructor how the course differs from what the class marks by, and what accepting that would do. */
-import { plural } from "../../../shared/text/plural";
+import { english } from "../../../shared/i18n/translate";
 import type { CourseChange } from "../../api/course-routes";
 import { markLesson } from "../../grades/marking/mark";
 import type { Classroom } from "../classroom";
@@ -41,12 +41,17 @@ function lessonDifferences(pinned: CatalogLesson, current: CatalogLesson): strin
             `Students now get version ${current.version}. The class marks by version ${pinned.version}.`,
         ...pinned.steps.map(({ id, title, points }) => {
             const now = stepIn(current, id)?.points;
-            if (now === undefined) return `The step "${title}" (${plural(points, "point")}) was removed.`;
-            return now !== points && `The step "${title}" is now worth ${plural(now, "point")} instead of ${points}.`;
+            if (now === undefined)
+                return `The step "${title}" (${english("{count} {count, plural, one {point} other {points}}", { count: points })}) was removed.`;
+            return (
+                now !== points &&
+                `The step "${title}" is now worth ${english("{count} {count, plural, one {point} other {points}}", { count: now })} instead of ${points}.`
+            );
         }),
         ...current.steps.map(
             ({ id, title, points }) =>
-                !stepIn(pinned, id) && `The step "${title}" (${plural(points, "point")}) is new.`,
+                !stepIn(pinned, id) &&
+                `The step "${title}" (${english("{count} {count, plural, one {point} other {points}}", { count: points })}) is new.`,
         ),
         costOfHelp(pinned.scoring) !== costOfHelp(current.scoring) && "The cost of help has changed.",
         pinned.challenge !== current.challenge && `It is ${current.challenge ? "now" : "no longer"} a challenge.`,
@@ -68,10 +73,13 @@ function pointEffects({ db }: Classroom, pinned: CatalogLesson, current: Catalog
         .filter(({ lesson, step }) => lesson === pinned.id && removed.some(({ id }) => id === step)).length;
     const [lower, higher] = [changes.filter(by => by < 0).length, changes.filter(by => by > 0).length];
     return [
-        lower > 0 && `${plural(lower, "student")} will have fewer points.`,
-        higher > 0 && `${plural(higher, "student")} will have more points.`,
+        lower > 0 &&
+            `${english("{count} {count, plural, one {student} other {students}}", { count: lower })} will have fewer points.`,
+        higher > 0 &&
+            `${english("{count} {count, plural, one {student} other {students}}", { count: higher })} will have more points.`,
         lower + higher === 0 && "No student's points change.",
-        overridden > 0 && `${plural(overridden, "override")} of removed steps will no longer apply.`,
+        overridden > 0 &&
+            `${english("{count} {count, plural, one {override} other {overrides}}", { count: overridden })} of removed steps will no longer apply.`,
     ].filter(sentence => sentence !== false);
 }
 
@@ -111,7 +119,10 @@ function partChange(room: Classroom, id: string, pinnedIds: readonly string[]): 
     const only = (some: CatalogLesson[], others: CatalogLesson[], what: string): string[] =>
         some
             .filter(lesson => !others.includes(lesson))
-            .map(lesson => `The lesson "${lesson.title}" (${plural(maximumOf([lesson]), "point")}) ${what}.`);
+            .map(
+                lesson =>
+                    `The lesson "${lesson.title}" (${english("{count} {count, plural, one {point} other {points}}", { count: maximumOf([lesson]) })}) ${what}.`,
+            );
     return {
         id,
         title: `LMS links to the part ${(current[0] ?? pinned[0]!).part}`,

@@ -2,7 +2,7 @@
 import { deleteOrphanedRepositories, keysOf, projectsInUse, teamOf } from "../projects/data/teams";
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { DrydockError } from "../../../shared/errors";
-import { plural } from "../../../shared/text/plural";
+import { english } from "../../../shared/i18n/translate";
 import { formatCode } from "../../api/codes";
 import type { markRoutes } from "../../api/marks";
 import { sumPoints } from "../../../course/runner/scoring/score";
@@ -64,7 +64,7 @@ export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof
         if (points !== null && points > step.points)
             throw refusal(
                 "class.bad-request",
-                `This step has only ${plural(step.points, "point")}.`,
+                `This step has only ${english("{count} {count, plural, one {point} other {points}}", { count: step.points })}.`,
                 "Give that many or fewer.",
             );
         await changeStudent(room, key.student, () => {

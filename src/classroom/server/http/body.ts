@@ -1,7 +1,7 @@
 /** Reads a request's JSON body, within limits on its size and on the time that it takes. */
 import type { IncomingMessage } from "node:http";
 import * as v from "valibot";
-import { msg, type Translatable } from "../../../shared/i18n/message";
+import { msg, type Message, type Translatable } from "../../../shared/i18n/message";
 import { refusal } from "../refusal";
 
 /** The mistakes in a field that a student's forms let through. */

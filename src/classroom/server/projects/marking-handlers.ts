@@ -2,7 +2,7 @@
 import { isSubmitted } from "../../../course/project/submitted-files";
 import { sumPoints } from "../../../course/runner/scoring/score";
 import { DrydockError } from "../../../shared/errors";
-import { plural } from "../../../shared/text/plural";
+import { english } from "../../../shared/i18n/translate";
 import type { MarkingRow, projectRoutes, Submitted } from "../../api/projects";
 import { needsStaff } from "../../grades/marking/assessment";
 import { markLesson } from "../../grades/marking/mark";
@@ -93,7 +93,12 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
         const found = await room.repositories.filesOf(submission).then(
             ({ files, links }): Pick<Submitted, "files" | "notes"> => ({
                 files: files.map(({ path, size }) => ({ path, size })),
-                notes: links.length > 0 ? [`Left out: ${plural(links.length, "link")}, such as ${links[0]!}.`] : [],
+                notes:
+                    links.length > 0
+                        ? [
+                              `Left out: ${english("{count} {count, plural, one {link} other {links}}", { count: links.length })}, such as ${links[0]!}.`,
+                          ]
+                        : [],
             }),
             (thrown: unknown) => {
                 if (!(thrown instanceof DrydockError)) throw thrown;
@@ -135,7 +140,7 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
         if ((mark?.points ?? 0) > points)
             throw refusal(
                 "class.bad-request",
-                `This item has only ${plural(points, "point")}.`,
+                `This item has only ${english("{count} {count, plural, one {point} other {points}}", { count: points })}.`,
                 "Give that many or fewer.",
             );
         const keys = await changeStudent(room, student, () => {

@@ -1,5 +1,6 @@
 /** `class --restore` */
 import { callerPath } from "../../../shared/node/caller-path";
+import { english } from "../../../shared/i18n/translate";
 import type { ClassSettings } from "./options";
 
 /** Resolves to the exit status. */
@@ -9,7 +10,7 @@ export async function restore(backup: string, { data, json }: ClassSettings): Pr
     if (json) console.log(JSON.stringify({ data, classes }));
     else
         console.log(
-            `Restored ${classes} ${classes === 1 ? "class" : "classes"} into ${data}. Start the server as usual.`,
+            `Restored ${english("{count} {count, plural, one {class} other {classes}}", { count: classes })} into ${data}. Start the server as usual.`,
         );
     return 0;
 }

@@ -2,9 +2,9 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { usage } from "../../../shared/node/usage";
+import { english } from "../../../shared/i18n/translate";
 import { planPruning, prune, type Pruning, type StoredBase } from "../../../image/builder/stage-runner/prune";
 import { megabytes } from "../../../image/builder/stage-runner/reporter";
-import { plural } from "../../../shared/text/plural";
 
 export async function pruneCommand(argv: string[]): Promise<number> {
     const { values } = parseArgs({
@@ -19,7 +19,7 @@ export async function pruneCommand(argv: string[]): Promise<number> {
     if (!Number.isInteger(keep) || keep < 1) throw usage("image", "--keep takes a whole number, at least 1");
     const pruning = await planPruning(keep);
     console.log(costOf(pruning));
-    const amount = `${plural(pruning.folders.length, "folder")}, ${megabytes(pruning.bytes)}`;
+    const amount = `${english("{count} {count, plural, one {folder} other {folders}}", { count: pruning.folders.length })}, ${megabytes(pruning.bytes)}`;
     if (values["dry-run"]) {
         console.log(`Would remove ${amount}.`);
         return 0;

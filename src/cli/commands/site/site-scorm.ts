@@ -1,5 +1,6 @@
 /** The options of `site` that make a SCORM package. */
 import { usage } from "../../../shared/node/usage";
+import { english } from "../../../shared/i18n/translate";
 import type { ScormOptions, WrittenScorm } from "../../../classroom/scorm/package/write-scorm";
 
 export const scormOptions = {
@@ -35,4 +36,4 @@ function siteAddress(text: string): string {
 }
 
 export const describeScorm = ({ file, bytes, title, lessons }: WrittenScorm): string =>
-    `\nUpload ${file} (${(bytes / 1e6).toFixed(bytes < 1e6 ? 2 : 0)} MB) to your LMS as a SCORM activity. It grades "${title}": ${lessons.length} lesson${lessons.length === 1 ? "" : "s"}.`;
+    `\nUpload ${file} (${(bytes / 1e6).toFixed(bytes < 1e6 ? 2 : 0)} MB) to your LMS as a SCORM activity. It grades "${title}": ${english("{count} {count, plural, one {lesson} other {lessons}}", { count: lessons.length })}.`;

@@ -9,6 +9,7 @@ import { currentImage } from "../../../image/store/current-image";
 import { root } from "../../../shared/node/project";
 import { storedImages } from "../../../image/store/stored-images";
 import { usage } from "../../../shared/node/usage";
+import { english } from "../../../shared/i18n/translate";
 import { ensurePage } from "../../../hosting/server/page";
 import { writeScorm, type WrittenScorm } from "../../../classroom/scorm/package/write-scorm";
 import type { Amount, WrittenSite } from "../../../hosting/site/site-options";
@@ -141,7 +142,7 @@ function asJson(
 }
 
 const amount = ({ files, bytes }: Amount): string =>
-    `${(bytes / 1e6).toFixed(1)} MB in ${files.toLocaleString("en")} file${files === 1 ? "" : "s"}`;
+    `${(bytes / 1e6).toFixed(1)} MB in ${english("{files, plural, one {# file} other {# files}}", { files })}`;
 
 const GITHUB_PAGES_BYTES = 1e9;
 

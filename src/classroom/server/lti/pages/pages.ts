@@ -1,6 +1,7 @@
 /** The pages of a launch, in their order. Their forms have relative actions, which work under any path. */
 import { storageName } from "../../../../shared/browser/site";
 import type { DrydockError } from "../../../../shared/errors";
+import { english } from "../../../../shared/i18n/translate";
 import { LAUNCH_KEY, type Launched, type Platform } from "../../../api/lti";
 import { markup, type Markup } from "../../../grades/report/markup";
 import type { BegunLogin, Login } from "../../../lti/logins";
@@ -90,7 +91,7 @@ interface Picker {
 
 function pointsText({ points, maximum }: Choice): string {
     if (points === 0) return "not graded";
-    return `${points} ${points === 1 ? "point" : "points"}${maximum === points ? "" : `, scaled to ${maximum}`}`;
+    return `${english("{count} {count, plural, one {point} other {points}}", { count: points })}${maximum === points ? "" : `, scaled to ${maximum}`}`;
 }
 
 const choice = (one: Choice, isMultiple: boolean): Markup => markup`<label>

@@ -1,5 +1,6 @@
 <script lang="ts">
     import { onMount } from "svelte";
+    import { english } from "../../../../shared/i18n/translate";
     import type { ClassCourse } from "../../../../classroom/api/course-routes";
     import { leftOutOfCourse } from "../../common/left-out";
     import Modal from "../../forms/Modal.svelte";
@@ -70,7 +71,7 @@
                 <div>
                     <b><bdi>{title}</bdi></b>
                     <p class="form-note">
-                        {lessons === 1 ? "1 lesson" : `${lessons} lessons`}
+                        {english("{count} {count, plural, one {lesson} other {lessons}}", { count: lessons })}
                         {#if hasHiddenChecks}· hidden checks{/if}
                         · {new Date(publishedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })}
                     </p>

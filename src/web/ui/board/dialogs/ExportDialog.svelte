@@ -3,7 +3,7 @@
     import type { Board } from "../../../../classroom/api/feed";
     import type { ParsedRequest } from "../../../../classroom/api/routes";
     import { fromBase64 } from "../../../../shared/bytes/bytes";
-    import { plural } from "../../common/format";
+    import { english } from "../../../../shared/i18n/translate";
     import { saveBlob } from "../../common/save-file";
     import Modal from "../../forms/Modal.svelte";
     import Problem from "../../forms/Problem.svelte";
@@ -89,7 +89,11 @@
                 {:else if saved}
                     <p>Downloaded {saved.name}.</p>
                     {#if view.projector && saved.notes.length > 0}
-                        <p>Projector mode hides {plural(saved.notes.length, "note")} on it.</p>
+                        <p>
+                            Projector mode hides {english("{count} {count, plural, one {note} other {notes}}", {
+                                count: saved.notes.length,
+                            })} on it.
+                        </p>
                     {:else if saved.notes.length > 0}
                         <ul>
                             {#each saved.notes as note, index (index)}<li><bdi>{note}</bdi></li>{/each}

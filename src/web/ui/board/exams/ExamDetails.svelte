@@ -1,8 +1,8 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import { EXAM_LIMITS, phaseOf, type Attempt, type BoardExam } from "../../../../classroom/api/exams/model";
     import type { Board } from "../../../../classroom/api/feed";
     import { dateWords } from "../../class/words";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -56,7 +56,10 @@
 </script>
 
 <p>
-    {plural(exam.lessons.length, "challenge")} in {plural(exam.minutes, "minute")}, between {dateWords(exam.opens)} and
+    {english("{count} {count, plural, one {challenge} other {challenges}}", { count: exam.lessons.length })} in {english(
+        "{count} {count, plural, one {minute} other {minutes}}",
+        { count: exam.minutes },
+    )}, between {dateWords(exam.opens)} and
     {dateWords(exam.closes)}. Results are <b>{exam.released ? "released" : "withheld"}</b>.
 </p>
 {#if isMissing && view.connection.kind === "live"}

@@ -1,8 +1,8 @@
 <!-- For the operator: which classes may schedule each exam course. -->
 <script lang="ts">
     import { onMount } from "svelte";
+    import { english } from "../../../../shared/i18n/translate";
     import type { ResponseOf } from "../../../../classroom/api/routes";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -34,7 +34,11 @@
         Exam course
         <select class="form-input" bind:value={chosen}>
             {#each data.courses as { id, title, challenges } (id)}
-                <option value={id}>{title} ({challenges > 0 ? plural(challenges, "challenge") : "not loaded"})</option>
+                <option value={id}
+                    >{title} ({challenges > 0
+                        ? english("{count} {count, plural, one {challenge} other {challenges}}", { count: challenges })
+                        : "not loaded"})</option
+                >
             {/each}
         </select>
     </label>

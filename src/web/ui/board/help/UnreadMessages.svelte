@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
-    import { plural } from "../../common/format";
     import SideSection from "../side/SideSection.svelte";
     import StudentLink from "../side/StudentLink.svelte";
     import ReplyButton from "./ReplyButton.svelte";
@@ -16,11 +16,18 @@
 {#if waiting.length > 0}
     <SideSection title="Unread messages" items={waiting} key={one => one.student} count={waiting.length} empty="">
         {#snippet item({ student, unread })}
-            <p><StudentLink {student} lesson={null} step={null} /> · {plural(unread, "message")}</p>
+            <p>
+                <StudentLink {student} lesson={null} step={null} /> · {english(
+                    "{count} {count, plural, one {message} other {messages}}",
+                    { count: unread },
+                )}
+            </p>
             <div><ReplyButton {student} /></div>
         {/snippet}
     </SideSection>
 {/if}
 <p class="visually-hidden" role="status">
-    {waiting.length > 0 ? `Unread messages from ${plural(waiting.length, "student")}` : ""}
+    {waiting.length > 0
+        ? `Unread messages from ${english("{count} {count, plural, one {student} other {students}}", { count: waiting.length })}`
+        : ""}
 </p>

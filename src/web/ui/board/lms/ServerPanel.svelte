@@ -1,8 +1,8 @@
 <script lang="ts">
     import { onMount, tick } from "svelte";
+    import { english } from "../../../../shared/i18n/translate";
     import type { Platform } from "../../../../classroom/api/lti";
     import { lacksDeployment } from "../../../../classroom/api/shared-issuers";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -77,7 +77,8 @@
                 <li>
                     <a href="#class={id}"><bdi>{title}</bdi></a>
                     <span class="form-note"
-                        >{plural(students, "student")} · {issuer ?? "no LMS"} · ID {id.slice(0, 8)}</span
+                        >{english("{count} {count, plural, one {student} other {students}}", { count: students })} · {issuer ??
+                            "no LMS"} · ID {id.slice(0, 8)}</span
                     >
                 </li>
             {/each}

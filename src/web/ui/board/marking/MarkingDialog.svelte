@@ -1,8 +1,8 @@
 <script lang="ts">
     import { untrack } from "svelte";
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
     import type { BoardLesson } from "../../../../classroom/api/model";
-    import { plural } from "../../common/format";
     import Modal from "../../forms/Modal.svelte";
     import Problem from "../../forms/Problem.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -84,7 +84,9 @@
             >
                 {#each items as { id, title } (id)}
                     <option value={id}
-                        >{title}{unmarked(id) > 0 ? ` (${plural(unmarked(id), "student")} to mark)` : ""}</option
+                        >{title}{unmarked(id) > 0
+                            ? ` (${english("{count} {count, plural, one {student} other {students}}", { count: unmarked(id) })} to mark)`
+                            : ""}</option
                     >
                 {/each}
             </select>

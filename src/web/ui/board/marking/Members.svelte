@@ -5,8 +5,8 @@
     import { LIMITS } from "../../../../classroom/api/limits";
     import type { Submitted } from "../../../../classroom/api/projects";
     import { staffRemote } from "../../../../shared/domain/class-git";
+    import { english } from "../../../../shared/i18n/translate";
     import { dateWords } from "../../class/words";
-    import { plural } from "../../common/format";
     import { pointsWords } from "../../common/score-words";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
@@ -47,7 +47,9 @@
 {#snippet commitList(pushes: Submitted["pushes"])}
     {@const commits = pushes.flatMap(({ at, commits: own }) => own.map(commit => ({ ...commit, at })))}
     <details>
-        <summary>{plural(commits.length, "commit")} pushed</summary>
+        <summary
+            >{english("{count} {count, plural, one {commit} other {commits}}", { count: commits.length })} pushed</summary
+        >
         <ul>
             {#each commits as { commit, subject, author, at }, index (index)}
                 <li>

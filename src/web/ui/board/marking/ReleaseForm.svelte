@@ -1,9 +1,9 @@
 <!-- What an instructor decides for the whole lesson. -->
 <script lang="ts">
     import { untrack } from "svelte";
+    import { english } from "../../../../shared/i18n/translate";
     import type { BoardLesson } from "../../../../classroom/api/model";
     import type { ProjectSettings } from "../../../../classroom/api/projects";
-    import { plural } from "../../common/format";
     import { getBoardView } from "../board-view.svelte";
     import ConfirmButton from "../ConfirmButton.svelte";
     import type { MarkingView } from "./marking-view.svelte";
@@ -24,7 +24,7 @@
                 counts.waiting > 0
                     ? ` Release again for the other ${counts.waiting}: their marks are held, or their extensions are running.`
                     : "";
-            return `Released to ${plural(counts.released, "student")}.${rest}`;
+            return `Released to ${english("{count} {count, plural, one {student} other {students}}", { count: counts.released })}.${rest}`;
         });
 
     function save(event: SubmitEvent): void {

@@ -4,8 +4,9 @@
     import type { Board } from "../../../../classroom/api/feed";
     import type { MarkingRow } from "../../../../classroom/api/projects";
     import { fromBase64, type Bytes } from "../../../../shared/bytes/bytes";
+    import { english } from "../../../../shared/i18n/translate";
     import { dateWords } from "../../class/words";
-    import { plural, size } from "../../common/format";
+    import { size } from "../../common/format";
     import Tabs from "../../forms/Tabs.svelte";
     import { getBoardView } from "../board-view.svelte";
     import { nameRemover } from "../model/anonymous";
@@ -48,7 +49,7 @@
         {@const { commit, at, daysLate } = row.submission}
         <p class="form-note">
             <code>{commit.slice(0, 7)}</code>, pushed {dateWords(at)}{daysLate > 0
-                ? `, ${plural(daysLate, "day")} late`
+                ? `, ${english("{count} {count, plural, one {day} other {days}}", { count: daysLate })} late`
                 : ""}
         </p>
     {/if}

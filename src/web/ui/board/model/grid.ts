@@ -1,4 +1,5 @@
 /** The grid: students by the steps of one lesson, or by lessons. */
+import { english } from "../../../../shared/i18n/translate";
 import type { Board } from "../../../../classroom/api/feed";
 import {
     hasPassed,
@@ -9,7 +10,6 @@ import {
 } from "../../../../classroom/api/model";
 import { sumPoints } from "../../../../course/runner/scoring/score";
 import { overrideWords } from "../../class/words";
-import { plural } from "../../common/format";
 import { helpWords } from "../../common/score-words";
 import { hasUnverified } from "./unverified";
 import { copyWords, latenessWords, minutes, unverifiedWords, verdictWords } from "./words";
@@ -78,7 +78,10 @@ export function stepCell(
     if (step?.unmarked || (step?.isMarked && !step.override && !step.copy)) {
         const [status, words] = step.unmarked
             ? (["held", "not marked yet"] as const)
-            : (["passed", `marked by hand: ${plural(step.earned, "point")}`] as const);
+            : ([
+                  "passed",
+                  `marked by hand: ${english("{count} {count, plural, one {point} other {points}}", { count: step.earned })}`,
+              ] as const);
         return {
             status,
             isUnverified: false,
@@ -115,7 +118,7 @@ export function stepCell(
         lateness,
         step?.unverified ? unverifiedWords[step.unverified] : verdict,
         spent && `${spent} on this step`,
-        failed && plural(failed, "failed check"),
+        failed && english("{count} {count, plural, one {failed check} other {failed checks}}", { count: failed }),
         help && `help used: ${help}`,
         isOpen && step?.lastFailure && `last failure: ${step.lastFailure.message}`,
     ];
@@ -153,10 +156,10 @@ function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result |
             : status === "failed"
               ? refusal
               : status !== "open" && status,
-        `${passed} of ${plural(cells.length, "step")}`,
+        `${passed} of ${english("{count} {count, plural, one {step} other {steps}}", { count: cells.length })}`,
         unverified,
         lateness,
-        help && `help used ${plural(help, "time")}`,
+        help && `help used ${english("{count} {count, plural, one {time} other {times}}", { count: help })}`,
     ];
     return {
         status,

@@ -1,10 +1,10 @@
 /** How a mark came about, in words. */
+import { english } from "../../../../shared/i18n/translate";
 import type { SentScore } from "../../../../classroom/api/lti";
 import type { MarkChange, MarkHistory } from "../../../../classroom/api/marks";
 import type { BoardLesson, Result, StepResult } from "../../../../classroom/api/model";
 import { sumPoints } from "../../../../course/runner/scoring/score";
 import { dateWords, overrideWords } from "../../class/words";
-import { plural } from "../../common/format";
 import { helpWords, pointsWords } from "../../common/score-words";
 import { copyWords, latenessWords, unverifiedWords, verdictWords } from "./words";
 
@@ -17,7 +17,10 @@ export function stepReasons(possible: number, reported: number, step: StepResult
     const verdict = step?.verdict ? verdictWords[step.verdict.status] : "self-reported";
     return [
         step?.pass ? "Passed" : "Not passed",
-        help && (cost > 0 ? `${help} cost ${plural(cost, "point")}` : help),
+        help &&
+            (cost > 0
+                ? `${help} cost ${english("{count} {count, plural, one {point} other {points}}", { count: cost })}`
+                : help),
         step?.pass && latenessWords[step.pass.lateness],
         step?.pass && (step.unverified ? unverifiedWords[step.unverified] : verdict),
         step?.copy && copyWords[step.copy].long,
@@ -61,13 +64,13 @@ function describe(change: MarkChange, by: string, titleOf: (step: string) => str
                 text:
                     points === null
                         ? `${by} removed the mark of ${titleOf(step)}.`
-                        : `${by} gave ${plural(points, "point")} for ${titleOf(step)}.`,
+                        : `${by} gave ${english("{count} {count, plural, one {point} other {points}}", { count: points })} for ${titleOf(step)}.`,
                 detail: "",
             };
         }
         case "adjustment":
             return {
-                text: `${by} set this student's adjustment to ${plural(change.points, "point")}.`,
+                text: `${by} set this student's adjustment to ${english("{count} {count, plural, one {point} other {points}}", { count: change.points })}.`,
                 detail: change.note,
             };
         case "release":

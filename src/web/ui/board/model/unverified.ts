@@ -1,8 +1,8 @@
 /** Passes that no replay has confirmed, as the board lists them for a decision. */
+import { english } from "../../../../shared/i18n/translate";
 import type { Board } from "../../../../classroom/api/feed";
 import type { Result, StepResult } from "../../../../classroom/api/model";
 import { isExamLesson } from "../../../../course/format/lesson-address";
-import { plural } from "../../common/format";
 
 export const hasUnverified = (result: Result | undefined, state?: StepResult["unverified"]): boolean =>
     Object.values(result?.steps ?? {}).some(({ unverified }) => (state ? unverified === state : unverified));
@@ -19,7 +19,9 @@ export function releaseNotes(board: Board, lessons: readonly string[]): string[]
     const results = board.results.filter(({ lesson }) => lessons.includes(lesson));
     const note = (test: (result: Result) => boolean, what: string): string[] => {
         const count = new Set(results.filter(test).map(({ student }) => student)).size;
-        return count === 0 ? [] : [`${plural(count, "student")} ${count === 1 ? "has" : "have"} ${what}.`];
+        return count === 0
+            ? []
+            : [`${english("{count} {count, plural, one {student has} other {students have}}", { count })} ${what}.`];
     };
     const hasStep = (test: (step: StepResult) => boolean) => (result: Result) =>
         Object.values(result.steps).some(step => !step.override && test(step));

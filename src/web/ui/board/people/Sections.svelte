@@ -1,9 +1,9 @@
 <!-- Sorts students into sections, or into teams. -->
 <script lang="ts">
     import { SvelteSet } from "svelte/reactivity";
+    import { english } from "../../../../shared/i18n/translate";
     import { LIMITS } from "../../../../classroom/api/limits";
     import type { BoardStudent } from "../../../../classroom/api/model";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -92,7 +92,13 @@
                     or released</label
                 >{/if}
             <Problem text={submission.problem} />
-            <div><button class="button primary">Move {plural(chosen.length, "student")}</button></div>
+            <div>
+                <button class="button primary"
+                    >Move {english("{count} {count, plural, one {student} other {students}}", {
+                        count: chosen.length,
+                    })}</button
+                >
+            </div>
         </form>
     {/if}
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
-    import { plural } from "../../common/format";
     import Sentence from "../../lesson/Sentence.svelte";
     import { getBoardView } from "../board-view.svelte";
     import { commonFailures, type FailureGroup } from "../model/failures";
@@ -20,7 +20,7 @@
 <SideSection title="Common failures" items={groups} key={group => group.key} empty="No check has failed.">
     {#snippet item({ key, lesson, step, students, resolved, messages }: FailureGroup)}
         <p>
-            <b>{plural(students.length, "student")}</b>
+            <b>{english("{count} {count, plural, one {student} other {students}}", { count: students.length })}</b>
             {#if resolved > 0}<span class="form-note">· {resolved} got past it</span>{/if}
         </p>
         <p class="form-note">{placeWords(board, lesson, step)}</p>
@@ -28,7 +28,11 @@
             <p class="typed">{messages.length > 1 ? `${count}× ` : ""}<Sentence {text} /></p>
         {/each}
         {#if messages.length > MESSAGES}
-            <p class="form-note">and {plural(messages.length - MESSAGES, "similar message")}</p>
+            <p class="form-note">
+                and {english("{count} {count, plural, one {similar message} other {similar messages}}", {
+                    count: messages.length - MESSAGES,
+                })}
+            </p>
         {/if}
         {#if students.length > 0 && !view.projector}
             <div class="who">

@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
-    import { plural } from "../../common/format";
     import { getBoardView } from "../board-view.svelte";
     import HandActions from "../help/HandActions.svelte";
     import ReplyButton from "../help/ReplyButton.svelte";
@@ -32,4 +32,6 @@
         <HandActions {student} {name} {hand}><ReplyButton {student} /></HandActions>
     {/snippet}
 </SideSection>
-<p class="visually-hidden" role="status">{plural(queue.length, "raised hand")}</p>
+<p class="visually-hidden" role="status">
+    {english("{count} {count, plural, one {raised hand} other {raised hands}}", { count: queue.length })}
+</p>

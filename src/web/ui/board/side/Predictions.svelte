@@ -1,7 +1,7 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
     import type { Prediction } from "../../../../classroom/api/model";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import Sentence from "../../lesson/Sentence.svelte";
@@ -39,7 +39,9 @@
     {#snippet item(prediction)}
         {@const { total, answers, others } = spreadOf(prediction, results, view.projector ? 2 : 1)}
         <p><b><Sentence text={prediction.ask} /></b></p>
-        <p class="form-note">{plural(total, "first answer")}</p>
+        <p class="form-note">
+            {english("{count} {count, plural, one {first answer} other {first answers}}", { count: total })}
+        </p>
         <ul>
             {#each answers as { text, count }, index (index)}
                 <li><span class="typed"><Sentence text={text.slice(0, 200)} /></span> {@render bar(count, total)}</li>

@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -60,7 +60,7 @@
         <p class="form-note">
             {queue.length} in the queue · {minutes === null
                 ? "no estimate until the first is done"
-                : `about ${plural(minutes, "minute")}`}
+                : `about ${english("{count} {count, plural, one {minute} other {minutes}}", { count: minutes })}`}
         </p>
     {/if}
     {#if view.isInstructor && view.lesson?.challenge && isReplayed(board, view.lesson.id)}

@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { LessonStatistics } from "../../../../classroom/api/statistics";
-    import { plural } from "../../common/format";
     import Sentence from "../../lesson/Sentence.svelte";
     import Bar from "./Bar.svelte";
 
@@ -20,17 +20,22 @@
                     ></span
                 >
                 <span
-                    >{plural(students, "student")}, {plural(presses, "time")}<Bar
-                        value={students}
-                        max={step.reached}
-                    /></span
+                    >{english("{count} {count, plural, one {student} other {students}}", { count: students })}, {english(
+                        "{count} {count, plural, one {time} other {times}}",
+                        { count: presses },
+                    )}<Bar value={students} max={step.reached} /></span
                 >
             </li>
         {/each}
         {#each step.wrongAnswers as { question, answer, students }, index (index)}
             <li>
                 <span class="typed"><Sentence text={question} /> <b><Sentence text={answer} /></b></span>
-                <span>{plural(students, "student")}<Bar value={students} max={step.reached} /></span>
+                <span
+                    >{english("{count} {count, plural, one {student} other {students}}", { count: students })}<Bar
+                        value={students}
+                        max={step.reached}
+                    /></span
+                >
             </li>
         {/each}
     </ul>

@@ -1,6 +1,7 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import { FEWEST_PRACTISING, type PracticeStatistics } from "../../../../classroom/api/practice";
-    import { percent, plural } from "../../common/format";
+    import { percent } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import Sentence from "../../lesson/Sentence.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -34,7 +35,7 @@
     {@const titles = new Map(statistics.lessons.map(({ id, title }) => [id, title]))}
     {@const items = statistics.items.filter(item => isShown(item) && (!chosen || item.lessons.includes(chosen)))}
     <p role="status">
-        Of {plural(statistics.students, "student")}, {statistics.practised}
+        Of {english("{count} {count, plural, one {student} other {students}}", { count: statistics.students })}, {statistics.practised}
         {statistics.practised === 1 ? "has" : "have"} practised.
         {#if view.projector}The projector leaves out what fewer than {FEWEST_PRACTISING} of them have tried.{/if}
     </p>

@@ -1,8 +1,8 @@
 <script lang="ts">
     import { untrack } from "svelte";
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
     import { STATISTICS_RULES } from "../../../../classroom/api/statistics";
-    import { plural } from "../../common/format";
     import { saveBlob } from "../../common/save-file";
     import Modal from "../../forms/Modal.svelte";
     import Problem from "../../forms/Problem.svelte";
@@ -65,7 +65,9 @@
                     {#await loading}<p role="status">Loading…</p>
                     {:then statistics}
                         <p role="status">
-                            Of {plural(statistics.students, "student")}, {statistics.began} began and {statistics.finished}
+                            Of {english("{count} {count, plural, one {student} other {students}}", {
+                                count: statistics.students,
+                            })}, {statistics.began} began and {statistics.finished}
                             finished.
                             {#if statistics.began < STATISTICS_RULES.fewestStudents}<b
                                     >That is too few to tell where the lesson fails.</b

@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { LessonStatistics } from "../../../../classroom/api/statistics";
-    import { plural } from "../../common/format";
     import Bar from "./Bar.svelte";
     import ScrollingTable from "./ScrollingTable.svelte";
     import { shareWords, timeWords } from "./words";
@@ -34,7 +34,9 @@
                 {:else}not measured{/if}
             </td>
             <td>
-                {step.usedHints}{step.hints > 0 ? ` (${plural(step.hints, "hint")})` : ""}
+                {step.usedHints}{step.hints > 0
+                    ? ` (${english("{count} {count, plural, one {hint} other {hints}}", { count: step.hints })})`
+                    : ""}
                 <Bar value={step.usedHints} max={began} />
             </td>
             <td>{step.sawSolution}</td>
@@ -45,8 +47,10 @@
 <h3>Time for the whole lesson</h3>
 {#if time}
     <p>
-        Median active time: <b>{timeWords(time.median)}</b>, from {plural(time.students, "student")} who finished. The middle
-        half took {timeWords(time.lowerQuartile)} to {timeWords(time.upperQuartile)}.
+        Median active time: <b>{timeWords(time.median)}</b>, from {english(
+            "{count} {count, plural, one {student} other {students}}",
+            { count: time.students },
+        )} who finished. The middle half took {timeWords(time.lowerQuartile)} to {timeWords(time.upperQuartile)}.
         <Bar value={time.median} max={scale} />
     </p>
 {:else}<p>No time has been measured for a student who finished.</p>{/if}

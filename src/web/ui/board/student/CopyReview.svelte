@@ -1,10 +1,10 @@
 <!-- The flags on a student's work in one lesson, and the instructor's decision on them. -->
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
     import { LIMITS } from "../../../../classroom/api/limits";
     import type { BoardLesson, Result } from "../../../../classroom/api/model";
     import { flagSentence, stepsToDecide, type Decision } from "../../../../classroom/hand-in/copy-flags";
-    import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -53,9 +53,9 @@
         </label>
         {#if others.length > 0}
             <label class="form-choice"
-                ><input type="checkbox" bind:checked={isForAll} />Apply the decision to this student's {plural(
-                    others.length,
-                    "other flagged lesson",
+                ><input type="checkbox" bind:checked={isForAll} />Apply the decision to this student's {english(
+                    "{count} {count, plural, one {other flagged lesson} other {other flagged lessons}}",
+                    { count: others.length },
                 )}</label
             >
         {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { untrack } from "svelte";
-    import { plural } from "../../common/format";
+    import { english } from "../../../../shared/i18n/translate";
     import { getWorkbench } from "../../context";
     import ConflictBar from "../../editor/ConflictBar.svelte";
     import FileTree from "../../editor/FileTree.svelte";
@@ -71,8 +71,11 @@
         <div class="code" {@attach node => code.surface?.mount(node)}></div>
         <div class="problems" tabindex="-1" bind:this={problems}>
             <p class="form-note" role="status">
-                {course.problems.length === 0 ? "No problems" : plural(course.problems.length, "problem")} in {course
-                    .heading?.title ?? "this course"}
+                {course.problems.length === 0
+                    ? "No problems"
+                    : english("{count} {count, plural, one {problem} other {problems}}", {
+                          count: course.problems.length,
+                      })} in {course.heading?.title ?? "this course"}
             </p>
             {#if course.problems.length > 0}<ProblemList
                     problems={course.problems}

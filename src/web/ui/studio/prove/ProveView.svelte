@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Step } from "../../../../course/format/lesson";
-    import { plural } from "../../common/format";
     import ProblemList from "../ProblemList.svelte";
     import type { Studio } from "../studio.svelte";
     import TaskStatus from "../TaskStatus.svelte";
@@ -17,7 +17,9 @@
         const way = accepts?.[run - 2];
         return (
             (way ? `Accepts "${way.name}"` : "Fails before, passes after") +
-            (wrong ? `; refuses ${plural(wrong.length, "wrong way")}` : "")
+            (wrong
+                ? `; refuses ${english("{count} {count, plural, one {wrong way} other {wrong ways}}", { count: wrong.length })}`
+                : "")
         );
     }
 </script>

@@ -2,17 +2,20 @@
     import CircleDot from "@lucide/svelte/icons/circle-dot";
     import Ellipsis from "@lucide/svelte/icons/ellipsis";
     import { DropdownMenu } from "bits-ui";
+    import { english } from "../../../../shared/i18n/translate";
     import type { Step } from "../../../../course/format/lesson";
-    import { plural } from "../../common/format";
     import type { Recording } from "./recording.svelte";
 
     let { steps, recording }: { steps: readonly Step[]; recording: Recording } = $props();
     const disabled = $derived(recording.task.isBusy);
     const factsOf = ({ expect, accepts, wrong }: Step): string =>
         [
-            plural(expect.length, "check"),
-            accepts && plural(accepts.length, "other right way"),
-            wrong && plural(wrong.length, "wrong way"),
+            english("{count} {count, plural, one {check} other {checks}}", { count: expect.length }),
+            accepts &&
+                english("{count} {count, plural, one {other right way} other {other right ways}}", {
+                    count: accepts.length,
+                }),
+            wrong && english("{count} {count, plural, one {wrong way} other {wrong ways}}", { count: wrong.length }),
         ]
             .filter(Boolean)
             .join(" · ");

@@ -1,9 +1,9 @@
 <script lang="ts">
+    import { english } from "../../../../shared/i18n/translate";
     import type { Edits } from "../../../../authoring/studio/drafts/draft";
     import { aboveLessons } from "../../../../authoring/studio/lessons/outline";
     import { changeOf, includeStep, replaceStep } from "../../../../authoring/studio/remix/arrange";
     import { readRemix } from "../../../../course/format/remix/schema";
-    import { plural } from "../../common/format";
     import type { Studio } from "../studio.svelte";
 
     let { studio, id, save }: { studio: Studio; id: string; save: (edits: () => Edits) => Promise<void> } = $props();
@@ -28,7 +28,11 @@
 
 {#if steps.length > 0}
     <details>
-        <summary>{plural(steps.length, "step")}{changes > 0 ? `, ${plural(changes, "change")}` : ""}</summary>
+        <summary
+            >{english("{count} {count, plural, one {step} other {steps}}", { count: steps.length })}{changes > 0
+                ? `, ${english("{count} {count, plural, one {change} other {changes}}", { count: changes })}`
+                : ""}</summary
+        >
         <ul class="studio-list">
             {#each steps as step (step.id)}
                 {@const isIn = !without.includes(step.id)}
