@@ -4,6 +4,7 @@ import { checkKinds } from "../../../course/checks/registry";
 import type { Question } from "../../../course/format/lesson";
 import { answerText, normalised } from "../../../shared/domain/choice-ids";
 import { splitChoices } from "../../../shared/domain/several-choices";
+import { inEnglish } from "../../../shared/i18n/translate";
 import { STATISTICS_RULES as RULES, type StepStatistics } from "../../api/statistics";
 import type { StepFailure } from "../data/transcripts";
 
@@ -45,7 +46,7 @@ export const commonFailures = (
         .slice(0, RULES.listed)
         .map(({ items, students }) => {
             const { describes, code } = tally([items], item => item.describes)[0]!.items[0]!;
-            const asked = questions.find(({ id }) => describes === answer.describe({ question: id }));
+            const asked = questions.find(({ id }) => describes === inEnglish(answer.describe({ question: id })));
             return {
                 describes: asked ? `the answer to “${asked.ask}”` : withoutNames(describes),
                 code,
