@@ -18,6 +18,7 @@ describe("joining a class", () => {
         expect(view.name).toBe("Ada");
         await expect(join({ ...room, joinCode: "AAAAA-AAAAA" }, "Eve")).rejects.toMatchObject({
             code: "class.wrong-code",
+            texts: { message: { id: "That is not this class's join code." } },
         });
         await expect(join(room, " ")).rejects.toMatchObject({ message: "The name must contain a letter or a digit." });
     });
