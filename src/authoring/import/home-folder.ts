@@ -2,6 +2,7 @@
  * Killercoda's terminals begin in /root; here they begin in /workspace, whose files the editor shows. So /root, where it means
  * the student's folder, becomes /workspace. Inside a container it stays.
  */
+import { english } from "../../shared/i18n/translate";
 import type { ImportReport } from "./report";
 
 const HOME =
@@ -26,7 +27,7 @@ export function inWorkspace(text: string, file: string, report: ImportReport): s
         report.add(
             "import.changed",
             { file, line: places[0]! },
-            `/root became /workspace, the student's folder here, on line${places.length === 1 ? "" : "s"} ${places.join(", ")}.`,
+            `/root became /workspace, the student's folder here, on ${english("{count, plural, one {line} other {lines}}", { count: places.length })} ${places.join(", ")}.`,
             "Look whether one of them means a folder inside a container, and write /root again there.",
         );
     return changed.join("\n");

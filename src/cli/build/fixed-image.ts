@@ -1,4 +1,5 @@
 /** Images to which no pack can be added here: those taken from a site. */
+import { english } from "../../shared/i18n/translate";
 import { DrydockError } from "../../shared/errors";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { originOf } from "../../image/store/image-origin";
@@ -25,7 +26,7 @@ export async function lacksPacks({ folder }: BuiltImage, names: readonly string[
     const options = names.map(name => `--pack ${name}`).join(" ");
     return new DrydockError(
         "pack.missing",
-        `The VM image${origin === undefined ? "" : ` from ${origin}`} lacks the pack${names.length > 1 ? "s" : ""} ${names.join(", ")}.`,
+        `The VM image${origin === undefined ? "" : ` from ${origin}`} lacks the ${english("{count, plural, one {pack} other {packs}}", { count: names.length })} ${names.join(", ")}.`,
         `Have the site written with \`${options}\` and run \`npm run drydock -- image use\` again. Or build an image of your own: npm run drydock -- image build`,
     );
 }

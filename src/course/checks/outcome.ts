@@ -74,14 +74,6 @@ export function firstLines(text: string, count = excerptLines): string {
     return cut.length < text.trim().length ? `${cut}\n…` : cut;
 }
 
-/** ["a", "b", "c"] -> "a, b and c" */
-export function spoken(words: readonly (string | number)[], last = "and"): string {
-    return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`;
-}
-
-/** "once", "twice", "3 times" */
-export const times = (count: number): string => (count === 1 ? "once" : count === 2 ? "twice" : `${count} times`);
-
 /** As one would type it in a shell. */
 export const shellWords = (words: readonly string[]): string => words.map(shellWord).join(" ");
 

@@ -15,7 +15,6 @@ export interface RunningCheck {
     /** From 1. */
     number: number;
     of: number;
-    describes: string;
     description: Translatable;
 }
 
@@ -67,7 +66,7 @@ export async function runChecks(
         const kind = checkKinds.get(name);
         const description = kind?.describe(spec) ?? name;
         const describes = inEnglish(description);
-        options.onStart?.({ number: results.length + 1, of: expectations.length, describes, description });
+        options.onStart?.({ number: results.length + 1, of: expectations.length, description });
         const began = performance.now();
         const result = kind
             ? await runOne(kind, spec, contextOn(on, { ...sources, memo }), options)

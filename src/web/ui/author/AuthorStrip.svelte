@@ -1,8 +1,8 @@
 <!-- For the author of the lesson, in `drydock preview`: mistakes in what was saved, as the linter tells them. -->
 <script lang="ts">
     import { untrack } from "svelte";
+    import { english } from "../../../shared/i18n/translate";
     import type { Readable } from "../../../shared/state/store";
-    import { plural } from "../common/format";
     import { Watched } from "../common/watched.svelte";
     import type { AuthorNews } from "./news";
 
@@ -16,7 +16,9 @@
     <p role="status">
         <strong>Preview</strong>
         {#if !connected}The command <code>preview</code> has exited. Start it again to see what you save.
-        {:else if mistakes.length > 0}{plural(mistakes.length, "mistake")} in the files. Checks stay as they were.
+        {:else if mistakes.length > 0}{english("{count, plural, one {# mistake} other {# mistakes}}", {
+                count: mistakes.length,
+            })} in the files. Checks stay as they were.
         {:else}What you save is shown here.{/if}
         {#if reload && connected}Start files or the lesson setup have changed: reload the page to get them.{/if}
     </p>

@@ -1,4 +1,3 @@
-import { plural } from "../../../shared/text/plural";
 import { locale, t } from "../../../shared/i18n/translate";
 
 const MEGABYTE = 1_000_000;
@@ -57,8 +56,6 @@ export function ago(milliseconds: number): string {
     if (seconds < 3600) return t("{minutes} min ago", { minutes: Math.floor(seconds / 60) });
     return t("{hours} h ago", { hours: Math.floor(seconds / 3600) });
 }
-
-export { plural };
 
 /** Of a course: "45 minutes", "2 h", "6 h 20 min". */
 export function duration(minutes: number): string {

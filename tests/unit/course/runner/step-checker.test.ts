@@ -139,9 +139,7 @@ test("says which check runs, before it has a result", async () => {
         stopAtFailure: false,
         onStart: running => started.push(running),
     });
-    expect(started).toEqual(
-        results.map(({ describes, description }, index) => ({ description, number: index + 1, of: 2, describes })),
-    );
+    expect(started).toEqual(results.map(({ description }, index) => ({ description, number: index + 1, of: 2 })));
 });
 
 describe("a check that begins as a command exits", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ago, percent, plural } from "../../../../src/web/ui/common/format";
+import { ago, percent } from "../../../../src/web/ui/common/format";
 import { nameProblem, textOf } from "../../../../src/web/ui/editor/text";
 import { treeRows } from "../../../../src/web/ui/editor/tree";
 import { languageOf } from "../../../../src/web/ui/editor/languages";
@@ -113,5 +113,4 @@ test("figures", () => {
         "2 h ago",
     ]);
     expect([percent(0.081), percent(2)]).toEqual(["8 %", "100 %"]);
-    expect([plural(1, "point"), plural(2, "point")]).toEqual(["1 point", "2 points"]);
 });

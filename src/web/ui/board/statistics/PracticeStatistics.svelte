@@ -36,7 +36,7 @@
     {@const items = statistics.items.filter(item => isShown(item) && (!chosen || item.lessons.includes(chosen)))}
     <p role="status">
         Of {english("{count} {count, plural, one {student} other {students}}", { count: statistics.students })}, {statistics.practised}
-        {statistics.practised === 1 ? "has" : "have"} practised.
+        {english("{count, plural, one {has} other {have}}", { count: statistics.practised })} practised.
         {#if view.projector}The projector leaves out what fewer than {FEWEST_PRACTISING} of them have tried.{/if}
     </p>
     {#if lessons.length > 0}

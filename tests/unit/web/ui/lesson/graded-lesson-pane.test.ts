@@ -93,7 +93,7 @@ test("a challenge has hints and partial credit, but no solution, also not on pap
 test("a slow check says which one it is, until it is done", async () => {
     const done = deferred<void>();
     const check: CheckStep = async (_step, _observed, { onStart }) => {
-        onStart?.({ number: 2, of: 3, describes: "a cold start" });
+        onStart?.({ number: 2, of: 3, description: "a cold start" });
         await done.promise;
         return [];
     };
