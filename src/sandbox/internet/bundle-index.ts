@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { decodeText, readAll } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg, type Translatable } from "../../shared/i18n/message";
 import type { Bundle } from "./internet";
 
 /** Bytes; an index of a thousand packages is 300 kB to 2 MB. */
@@ -19,7 +20,7 @@ export async function readIndex<S extends v.GenericSchema>(
     bundle: Bundle,
     path: string,
     schema: S,
-    what: string,
+    what: Translatable,
     signal?: AbortSignal,
 ): Promise<v.InferOutput<S>> {
     const { body } = await bundle.open(path, signal);
@@ -31,8 +32,8 @@ export async function readIndex<S extends v.GenericSchema>(
     } catch (thrown) {
         throw new DrydockError(
             "internet.damaged",
-            `The list of ${what} in the VM image cannot be read.`,
-            "Build the VM image again.",
+            msg("The list of {contents} in the VM image cannot be read.", { contents: what }),
+            msg("Build the VM image again."),
             { cause: thrown },
         );
     }

@@ -3,6 +3,7 @@ import { DrydockError, isAbort, messageOf } from "../../shared/errors";
 import type { Bytes } from "../../shared/bytes/bytes";
 import { isContentAddressed } from "../../shared/domain/content-addressed";
 import { joinParts } from "../../shared/bytes/split-file";
+import { msg } from "../../shared/i18n/message";
 import type { Bundle } from "./internet";
 
 /** `base` is the address of the folder that holds image.json, ending in "/". `init`: for every request. */
@@ -35,18 +36,22 @@ async function request(
         if (isAbort(thrown)) throw thrown;
         throw new DrydockError(
             "internet.unreachable",
-            `The web server did not answer ${path} (${messageOf(thrown)}).`,
-            "Check that Drydock's server is still running, then try again.",
+            msg("The web server did not answer {path} ({reason}).", { path, reason: messageOf(thrown) }),
+            msg("Check that Drydock's server is still running, then try again."),
             { cause: thrown },
         );
     }
     if (response.status === 404)
-        throw new DrydockError("internet.missing", `The bundle has no file ${path}.`, "Build the VM image again.");
+        throw new DrydockError(
+            "internet.missing",
+            msg("The bundle has no file {path}.", { path }),
+            msg("Build the VM image again."),
+        );
     if (!response.ok || !response.body)
         throw new DrydockError(
             "internet.unreachable",
-            `The web server answered ${path} with status ${response.status}.`,
-            "Look at the server's output.",
+            msg("The web server answered {path} with status {status}.", { path, status: response.status }),
+            msg("Look at the server's output."),
         );
     const length = response.headers.has("Content-Encoding") ? null : response.headers.get("Content-Length");
     return { bytes: length === null ? undefined : Number(length), body: response.body as ReadableStream<Bytes> };

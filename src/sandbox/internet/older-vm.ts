@@ -3,6 +3,7 @@
  * pull them all the same, and its installers would say that the packages do not exist.
  */
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { OciError } from "./hub/oci-error";
 import type { Internet } from "./internet";
 import { errorResponse, statusLine, wordsOf } from "./mirror/answers";
@@ -11,8 +12,10 @@ import { untold, type Told } from "./request-events";
 const outdatedVm = (): DrydockError =>
     new DrydockError(
         "internet.32-bit-vm",
-        "This machine was resumed from an earlier release. It is 32-bit, and cannot run today's images and packages.",
-        "Restart the machine. Your files and your progress stay.",
+        msg(
+            "This machine was resumed from an earlier release. It is 32-bit, and cannot run today's images and packages.",
+        ),
+        msg("Restart the machine. Your files and your progress stay."),
     );
 
 /** Pushed images, and what a mirror or a frozen project has, still reach the VM. */

@@ -7,8 +7,10 @@
  * networks, since a program in the guest must not explore the student's own network.
  */
 import { readAll, type Bytes } from "../../shared/bytes/bytes";
-import { isAbort, messageOf } from "../../shared/errors";
+import { isAbort, textOf } from "../../shared/errors";
 import type { Readable } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
+import { inEnglish } from "../../shared/i18n/translate";
 import type { Internet } from "./internet";
 import { NOTE_HEADER, untold } from "./request-events";
 
@@ -76,7 +78,7 @@ export function withOnline(internet: Internet, { on, passage }: OnlineOptions): 
                     : undefined;
         } catch (thrown) {
             if (!(thrown instanceof RangeError)) throw thrown;
-            tell({ kind: "outside", address: outside, problem: "The request's body is too large to pass on." });
+            tell({ kind: "outside", address: outside, problem: msg("The request's body is too large to pass on.") });
             return text(413, `This request is too large: the page can pass on at most ${LARGEST_BODY >> 20} MB.`);
         }
         try {
@@ -95,9 +97,12 @@ export function withOnline(internet: Internet, { on, passage }: OnlineOptions): 
             return answerOf(found, request.method);
         } catch (thrown) {
             if (request.signal.aborted || isAbort(thrown)) throw thrown;
-            const problem = `${new URL(outside).host} did not let this page read its answer: most hosts answer only their own pages (CORS), or the network is down. (${messageOf(thrown)})`;
+            const problem = msg(
+                "{host} did not let this page read its answer: most hosts answer only their own pages (CORS), or the network is down. ({reason})",
+                { host: new URL(outside).host, reason: textOf(thrown) },
+            );
             tell({ kind: "outside", address: outside, problem });
-            return unknownHost ? text(502, problem) : own; // a mirror's own message says more than ours
+            return unknownHost ? text(502, inEnglish(problem)) : own; // a mirror's own message says more than ours
         }
     };
 }

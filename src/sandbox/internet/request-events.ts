@@ -4,6 +4,7 @@
  */
 
 import type { MissingImage, StandIn } from "../../shared/domain/missing-image";
+import type { Translatable } from "../../shared/i18n/message";
 
 /**
  * Where the answer came from. `bundle`: what came with the page. `browser`: what students pushed, in this browser's
@@ -70,7 +71,7 @@ export type Told =
     /**
      * A host outside the page was asked; `address` is where redirects led. `problem`: why its answer cannot be used.
      */
-    | { kind: "outside"; address: string; problem: string | undefined };
+    | { kind: "outside"; address: string; problem: Translatable | undefined };
 
 /** Of a response: a sentence for the student's terminal (vm-images/agent/notes.go). */
 export const NOTE_HEADER = "drydock-note";

@@ -8,6 +8,7 @@ import type { Hono } from "hono";
 import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
 import { ownPythonHost } from "./own-host";
 import type { Readable } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
 import { condaLab } from "./package-indexes/conda-lab";
 import { debianLab } from "./package-indexes/debian-lab";
 import { withDefaultIndexes } from "./default-indexes/with-default-indexes";
@@ -130,8 +131,11 @@ function lazyHub(source: BlobSource, { hubStorage = async () => memoryStorage(),
                 asDrydockError(
                     thrown,
                     "internet.hub-closed",
-                    "Docker Hub in this sandbox could not open its storage.",
-                    adviceFor({ page: "Try again. If that does not help, reload the page.", commandLine: RUN_AGAIN }),
+                    msg("Docker Hub in this sandbox could not open its storage."),
+                    adviceFor({
+                        page: msg("Try again. If that does not help, reload the page."),
+                        commandLine: RUN_AGAIN,
+                    }),
                 ),
             );
             return failure(new URL(request.url).hostname, thrown);

@@ -3,11 +3,12 @@
  * writes down what the handler reports; bodies are counted while they stream, at the reader's pace.
  */
 import type { Bytes } from "../../shared/bytes/bytes";
-import { DrydockError, isAbort, messageOf } from "../../shared/errors";
+import { isAbort, textWithAdviceOf } from "../../shared/errors";
 import { RawRequest } from "../../shared/http";
 import type { MissedImage, MissingImage, StandIn } from "../../shared/domain/missing-image";
 import { ownPythonHost } from "./own-host";
 import { Store, type Readable } from "../../shared/state/store";
+import type { Translatable } from "../../shared/i18n/message";
 import type { Internet } from "./internet";
 import type { Answerer, RegistryAct, Told } from "./request-events";
 import { watchedBody } from "./watched-body";
@@ -29,7 +30,7 @@ export interface Exchange {
     readonly answeredBy: AnsweredBy | undefined;
     readonly end: "open" | "complete" | "failed" | "cancelled";
     /** Why the answer is missing or incomplete. */
-    readonly problem: string | undefined;
+    readonly problem: Translatable | undefined;
     /** The address outside the page that was asked, if any. */
     readonly online: string | undefined;
     /** Body bytes from the guest, and to it. */
@@ -174,12 +175,7 @@ export class Traffic implements Readable<readonly Exchange[]> {
     }
 
     #end(id: number, end: "complete" | "failed" | "cancelled", reason?: unknown): void {
-        const problem =
-            end === "failed"
-                ? reason instanceof DrydockError
-                    ? `${reason.message} ${reason.advice}`
-                    : messageOf(reason)
-                : undefined;
+        const problem = end === "failed" ? textWithAdviceOf(reason) : undefined;
         this.#change(id, before => ({ end, ended: Date.now(), problem: problem ?? before.problem }));
     }
 

@@ -1,5 +1,5 @@
-import { msg, type Message } from "../i18n/message";
-import { translate } from "../i18n/translate";
+import { inEnglish, translate } from "../i18n/translate";
+import { msg, type Message, type Translatable } from "../i18n/message";
 
 /** An image that somebody in the guest asked for and that is not in the sandbox, as the hub told it. */
 export interface MissingImage {
@@ -7,13 +7,20 @@ export interface MissingImage {
     asked: string;
     /** Two lines: why it is missing, and the command that gets it. ASCII, since it travels in a status line too. */
     words: string;
+    /** The same for the page. */
+    text?: Translatable;
     /** The image that would stand in for it, if stand-ins were on: "debian:trixie-slim". */
     standIn: string | undefined;
 }
 
 const ADD = "Whoever runs Drydock can add it: drydock bundle add image";
 
-export const howToGet = (image: string): string => `${ADD} ${image}`;
+export const howToGetText = (image: string): Message =>
+    msg("Whoever runs Drydock can add it: {command}", { command: `drydock bundle add image ${image}` });
+
+export const howToGet = (image: string): string => inEnglish(howToGetText(image));
+
+export const missingText = ({ text, words }: MissingImage): Translatable => text ?? words;
 
 /** For an image that the mirror could not get either, so that adding it would not help. */
 export const withoutHowToGet = (words: string): string => words.split(`\n${ADD}`)[0]!;

@@ -8,6 +8,8 @@ import type {
     VolumeDetails,
 } from "../../../machine/docker/docker";
 import { delay } from "../../../shared/async/abort";
+import { missingText } from "../../../shared/domain/missing-image";
+import type { Translatable } from "../../../shared/i18n/message";
 import type { CheckContext, CommandRecord } from "../check";
 import { lastLines } from "../outcome";
 
@@ -85,10 +87,11 @@ export const lastCommand = (context: CheckContext, pattern: RegExp): CommandReco
     context.commands.findLast(record => pattern.test(record.command));
 
 /** Why the student's last command that matches failed, if it was for an image that is not in the sandbox: the hub's own words. */
-export function missedBy(context: CheckContext, { at, code, terminal }: CommandRecord): string | undefined {
+export function missedBy(context: CheckContext, { at, code, terminal }: CommandRecord): Translatable | undefined {
     if (code === 0) return undefined;
     const before = context.commands.findLast(record => record.terminal === terminal && record.at < at);
-    return context.missedImages.findLast(image => image.at <= at && image.at > (before?.at ?? -Infinity))?.words;
+    const missed = context.missedImages.findLast(image => image.at <= at && image.at > (before?.at ?? -Infinity));
+    return missed && missingText(missed);
 }
 
 /** "web", or a short id if the container has no name. */

@@ -3,6 +3,7 @@ import { adviceFor } from "../../../shared/advice";
 import { decodeText, readAll, type Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { FROZEN_LOCK, frozenPartPath } from "../../../shared/domain/frozen-paths";
+import { msg, type Message } from "../../../shared/i18n/message";
 import { digestOf } from "../hub/digest";
 import type { Bundle } from "../internet";
 import { isMissing, type MirrorFile } from "../mirror/mirror";
@@ -23,20 +24,28 @@ export async function openFrozenCourse(files: Bundle, shown: string): Promise<Fr
 /** Rejects with "frozen.bad-file", and as `files` does when it cannot be reached. */
 export async function readPart(files: Bundle, { sha256 }: FrozenPart, signal?: AbortSignal): Promise<Bytes> {
     const path = frozenPartPath(sha256);
-    const bad = (problem: string) =>
+    const bad = (message: Message) =>
         new DrydockError(
             "frozen.bad-file",
-            `The course's file ${path} ${problem}.`,
+            message,
             adviceFor({
-                page: "The course's author can restore it, or run `bundle add project` again. Then reload the page.",
+                page: msg(
+                    "The course's author can restore it, or run `bundle add project` again. Then reload the page.",
+                ),
                 commandLine: "Restore it, or run `bundle add project` again.",
             }),
         );
     const { body } = await files.open(path, signal).catch((thrown: unknown) => {
-        throw isMissing(thrown) ? bad("is missing") : thrown;
+        throw isMissing(thrown) ? bad(msg("The course's file {path} is missing.", { path })) : thrown;
     });
     const content = await readAll(body);
-    if (digestOf(content) !== `sha256:${sha256}`) throw bad(`does not have the hash that ${FROZEN_LOCK} states`);
+    if (digestOf(content) !== `sha256:${sha256}`)
+        throw bad(
+            msg("The course's file {path} does not have the hash that {lockfile} states.", {
+                path,
+                lockfile: FROZEN_LOCK,
+            }),
+        );
     return content;
 }
 

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
 import { familiarImage } from "../../../shared/domain/image-reference";
+import { msg } from "../../../shared/i18n/message";
 
 const FORMAT = 1;
 
@@ -38,12 +39,16 @@ export function parseLock(text: string, shown: string): FrozenProject[] {
     } catch (cause) {
         throw new DrydockError(
             "frozen.damaged",
-            `${shown} is damaged.`,
-            "The course's author can restore it, or delete it and run `bundle add project` again.",
+            msg("{file} is damaged.", { file: shown }),
+            msg("The course's author can restore it, or delete it and run `bundle add project` again."),
             { cause },
         );
     }
-    throw new DrydockError("frozen.newer", `${shown} needs a newer Drydock.`, "Update Drydock.");
+    throw new DrydockError(
+        "frozen.newer",
+        msg("{file} needs a newer Drydock.", { file: shown }),
+        msg("Update Drydock."),
+    );
 }
 
 /** With one line for each part, so that a diff shows what changed. */
@@ -66,8 +71,13 @@ export const has32BitFiles = ({ architecture, files }: FrozenProject): boolean =
 export const freezeAgain = ({ name }: FrozenProject): DrydockError =>
     new DrydockError(
         "frozen.32-bit",
-        `The project ${name} was frozen with 32-bit programs. The VM is now 64-bit, so the project may fail to build.`,
-        `The course's author can freeze it again: drydock bundle add project FOLDER --name ${name} --course COURSE`,
+        msg(
+            "The project {name} was frozen with 32-bit programs. The VM is now 64-bit, so the project may fail to build.",
+            { name },
+        ),
+        msg("The course's author can freeze it again: {command}", {
+            command: `drydock bundle add project FOLDER --name ${name} --course COURSE`,
+        }),
     );
 
 /** Those with a tag: "alpine:3.20". */

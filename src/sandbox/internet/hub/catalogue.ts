@@ -1,5 +1,6 @@
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { parseDigest, type Digest } from "./digest";
 import { isRepositoryName, isTag } from "./names";
 
@@ -53,8 +54,8 @@ export function parseCatalogue(text: string): Catalogue {
             : String(thrown);
         throw new DrydockError(
             "hub.catalogue-damaged",
-            `The list of bundled images cannot be read: ${what}.`,
-            "Build the bundle again.",
+            msg("The list of bundled images cannot be read: {reason}.", { reason: what }),
+            msg("Build the bundle again."),
             { cause: thrown },
         );
     }

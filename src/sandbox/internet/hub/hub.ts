@@ -9,6 +9,8 @@ import { adviceFor, RUN_AGAIN } from "../../../shared/advice";
 import { Hono } from "hono";
 import { DrydockError, asDrydockError } from "../../../shared/errors";
 import { Store, type Readable } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import type { Internet } from "../internet";
 import { untold, type Tell } from "../request-events";
 import { Tokens } from "./access";
@@ -117,8 +119,8 @@ export function createHub(options: HubOptions): Internet {
                 asDrydockError(
                     thrown,
                     "hub.sweep-failed",
-                    "Leftovers of unfinished uploads could not be removed.",
-                    "Nothing to do; it is tried again at the next visit.",
+                    msg("Leftovers of unfinished uploads could not be removed."),
+                    msg("Nothing to do; it is tried again at the next visit."),
                 ),
             ),
         );
@@ -195,7 +197,7 @@ function decoded(path: string): string {
 }
 
 const TRY_AGAIN = adviceFor({
-    page: "Try again. If that does not help, reload the page.",
+    page: msg("Try again. If that does not help, reload the page."),
     commandLine: RUN_AGAIN,
 });
 
@@ -216,8 +218,10 @@ function refusal(thrown: unknown, request: Request, report: (error: DrydockError
             cause: thrown,
         });
     } else {
-        report(asDrydockError(thrown, "hub.failed", "The Docker Hub of this sandbox could not answer.", TRY_AGAIN));
-        error = new OciError("UNKNOWN", `The Docker Hub of this sandbox could not answer. ${TRY_AGAIN}`, {
+        report(
+            asDrydockError(thrown, "hub.failed", msg("The Docker Hub of this sandbox could not answer."), TRY_AGAIN),
+        );
+        error = new OciError("UNKNOWN", `The Docker Hub of this sandbox could not answer. ${inEnglish(TRY_AGAIN)}`, {
             cause: thrown,
         });
     }

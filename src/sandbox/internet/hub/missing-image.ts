@@ -1,4 +1,6 @@
-import { howToGet, type MissingImage } from "../../../shared/domain/missing-image";
+import { howToGetText, type MissingImage } from "../../../shared/domain/missing-image";
+import { msg, sentences, type Message } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import { adviceOn, spelled, type Advice, type Shelf } from "./image-families";
 import { familiar } from "./names";
 
@@ -16,40 +18,53 @@ export function missingImage(
     const asked = spelled({ name, tag });
     const advice = adviceOn(name, tag, shelf);
     const { because, instead, standIn, nearest, meant, tags, unknown } = onServer ? forServer(advice) : advice;
-    const sentences = [`${asked} is not in this sandbox${inBrackets(because)}.`];
-    if (tags.length > 0)
-        sentences.push(
-            `Of ${familiar(name)} it has the ${tags.length === 1 ? "tag" : "tags"} ${listed(tags, mostTags)}.`,
-        );
-    if (meant) sentences.push(`Did you mean ${meant.typed}?`);
-    else if (nearest)
-        sentences.push(
-            `Nearest: ${spelled(nearest)}${standIn && !standInsOn ? ", which stands in for it if you turn on stand-ins in the network panel" : ""}.`,
-        );
-    else if (instead) sentences.push(instead);
-    if (unknown && !meant && asked.includes("/")) sentences.push("If it is yours, build or push it first.");
-    let command = howToGet(asked);
+    const other = nearest && spelled(nearest);
+    const text = sentences(
+        because === undefined
+            ? msg("{image} is not in this sandbox.", { image: asked })
+            : msg("{image} is not in this sandbox ({reason}).", { image: asked, reason: because }),
+        tags.length > 0 && tagsText(familiar(name), tags),
+        meant
+            ? msg("Did you mean {name}?", { name: meant.typed })
+            : other === undefined
+              ? instead
+              : standIn && !standInsOn
+                ? msg("Nearest: {image}, which stands in for it if you turn on stand-ins in the network panel.", {
+                      image: other,
+                  })
+                : msg("Nearest: {image}.", { image: other }),
+        unknown && !meant && asked.includes("/") && msg("If it is yours, build or push it first."),
+    );
+    let command = howToGetText(asked);
     if (meant)
         command =
             meant.here && meant.image
-                ? `Pull it: docker pull ${spelled(meant.image)}`
-                : howToGet(spelled({ name: meant.typed, tag }));
+                ? msg("Pull it: {command}", { command: `docker pull ${spelled(meant.image)}` })
+                : howToGetText(spelled({ name: meant.typed, tag }));
     // other people's images have an owner, or are known
-    else if (unknown && !asked.includes("/")) command = `If it is yours, build it first: docker build -t ${asked} .`;
+    else if (unknown && !asked.includes("/"))
+        command = msg("If it is yours, build it first: {command}", { command: `docker build -t ${asked} .` });
     return {
         asked,
-        words: `${sentences.join(" ")}\n${command}`,
+        words: `${inEnglish(text)}\n${inEnglish(command)}`,
+        text: sentences(text, command),
         standIn: standIn && !standInsOn ? spelled(standIn) : undefined,
     };
 }
 
 /** The families' reasons are those of a small VM. */
-function forServer(advice: Advice): Advice {
-    const because = advice.unknown ? undefined : "the server's mirror is off or cannot supply it";
+function forServer(advice: Advice): Omit<Advice, "because"> & { because: Message | undefined } {
+    const because = advice.unknown ? undefined : msg("the server's mirror is off or cannot supply it");
     return { ...advice, because, instead: undefined };
 }
 
-const inBrackets = (reason: string | undefined): string => (reason === undefined ? "" : ` (${reason})`);
-
-const listed = (names: readonly string[], most: number): string =>
-    `${names.slice(0, most).join(", ")}${names.length > most ? ` and ${names.length - most} more` : ""}`;
+function tagsText(name: string, all: readonly string[]): Message {
+    const tags = all.slice(0, mostTags).join(", ");
+    return all.length > mostTags
+        ? msg("Of {name} it has the tags {tags} and {more} more.", { name, tags, more: all.length - mostTags })
+        : msg("{count, plural, one {Of {name} it has the tag {tags}.} other {Of {name} it has the tags {tags}.}}", {
+              name,
+              tags,
+              count: all.length,
+          });
+}

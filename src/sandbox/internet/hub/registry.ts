@@ -1,5 +1,6 @@
 import type { DrydockError } from "../../../shared/errors";
 import { readAll, type Bytes } from "../../../shared/bytes/bytes";
+import { msg, type Message } from "../../../shared/i18n/message";
 import { tagsOf, type BlobSource, type BundledRepository } from "./blob-source";
 import type { Draft } from "./storage/blob-store";
 import { algorithmOf, digestOf, parseDigest, type Digest } from "./digest";
@@ -25,7 +26,10 @@ export interface FoundBlob {
     open(start: number, end: number, signal?: AbortSignal): Promise<ReadableStream<Bytes>>;
 }
 
-const places: Record<Answerer, string> = { bundle: "this site's bundle", browser: "the storage for pushed images" };
+const places: Record<Answerer, Message> = {
+    bundle: msg("this site's bundle"),
+    browser: msg("the storage for pushed images"),
+};
 
 /** All repositories: those that came with the site, read-only, and those that students pushed. */
 export class Registry {

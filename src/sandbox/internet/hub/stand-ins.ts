@@ -10,6 +10,7 @@ import { decodeText, encodeText, readAll, type Bytes } from "../../../shared/byt
 import { DrydockError } from "../../../shared/errors";
 import type { StandIn } from "../../../shared/domain/missing-image";
 import type { Readable } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import { isNotBuilt } from "../packs/unbuilt";
 import { digestOf, parseDigest, type Digest } from "./digest";
 import { changesFor, for386 } from "./distributions/changes";
@@ -228,7 +229,7 @@ function parsed<S extends v.GenericSchema>(schema: S, bytes: Bytes, told: StandI
 const damaged = ({ asked, answered }: StandIn, cause?: unknown): DrydockError =>
     new DrydockError(
         "hub.stand-in-damaged",
-        `${answered} cannot stand in for ${asked}: its configuration cannot be read.`,
-        "Build the VM image again.",
+        msg("{answered} cannot stand in for {asked}: its configuration cannot be read.", { answered, asked }),
+        msg("Build the VM image again."),
         { cause },
     );

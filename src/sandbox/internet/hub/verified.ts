@@ -1,6 +1,7 @@
 import { adviceFor, BUILD_AGAIN } from "../../../shared/advice";
 import { DrydockError } from "../../../shared/errors";
 import type { Bytes } from "../../../shared/bytes/bytes";
+import { msg, type Translatable } from "../../../shared/i18n/message";
 import { Hasher, algorithmOf, type Digest } from "./digest";
 
 /** Tells the student and the teacher where to find what is damaged. */
@@ -8,7 +9,7 @@ export interface Expected {
     digest: Digest;
     bytes: number;
     /** Where it comes from: "the bundle of this site", "the browser's storage". */
-    place: string;
+    place: Translatable;
 }
 
 /**
@@ -63,16 +64,28 @@ function damageOf(expected: Expected, bytes: number, hasher: Hasher): DrydockErr
     if (bytes < expected.bytes)
         return new DrydockError(
             "hub.blob-truncated",
-            `Blob ${digest} from ${place} ends after ${bytes} of ${expected.bytes} bytes.`,
-            "Pull again. If that fails too, the file on the server is incomplete.",
+            msg("Blob {digest} from {place} ends after {bytes} of {total} bytes.", {
+                digest,
+                place,
+                bytes,
+                total: expected.bytes,
+            }),
+            msg("Pull again. If that fails too, the file on the server is incomplete."),
         );
     const actual = hasher.digest();
     if (bytes === expected.bytes && actual === digest) return undefined;
     return new DrydockError(
         "hub.blob-altered",
-        `Blob ${digest} from ${place} is damaged: its ${bytes} bytes have the digest ${actual}.`,
+        msg("Blob {digest} from {place} is damaged: its {bytes} bytes have the digest {actual}.", {
+            digest,
+            place,
+            bytes,
+            actual,
+        }),
         adviceFor({
-            page: "Reload the page without the browser's cache (Ctrl+Shift+R). If that fails too, the file on the server is damaged.",
+            page: msg(
+                "Reload the page without the browser's cache (Ctrl+Shift+R). If that fails too, the file on the server is damaged.",
+            ),
             commandLine: BUILD_AGAIN,
         }),
     );

@@ -1,6 +1,7 @@
 /** The mirror of the server that the page came from. */
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError, isAbort } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { MIRROR_PATH, notMirrored, RATE_LIMITED, type Mirror } from "./mirror";
 
 /** `site`: the page's address. */
@@ -18,9 +19,14 @@ export function createHttpMirror(site: URL | string): Mirror {
                 });
             } catch (thrown) {
                 if (isAbort(thrown)) throw thrown;
-                throw new DrydockError("mirror.no-server", "The mirror's server does not respond.", "Try again.", {
-                    cause: thrown,
-                });
+                throw new DrydockError(
+                    "mirror.no-server",
+                    msg("The mirror's server does not respond."),
+                    msg("Try again."),
+                    {
+                        cause: thrown,
+                    },
+                );
             }
             if (response.status === 404) throw notMirrored((await response.text()).trim());
             if (!response.ok)

@@ -1,6 +1,7 @@
 /** What the sandbox's internet needs of a mirror (docs/reference/mirror.md). */
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 
 /** Below the page's address. */
 export const MIRROR_PATH = "mirror/";
@@ -41,7 +42,7 @@ export interface MirroredPythonFile {
 }
 
 export const notMirrored = (message: string): DrydockError =>
-    new DrydockError("internet.missing", message, "Check the name and the version.");
+    new DrydockError("internet.missing", message, msg("Check the name and the version."));
 
 export const isMissing = (thrown: unknown): boolean =>
     thrown instanceof DrydockError && thrown.code === "internet.missing";

@@ -2,6 +2,7 @@
 import { DrydockError } from "../../../shared/errors";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import type { Readable } from "../../../shared/state/store";
+import { msg } from "../../../shared/i18n/message";
 import type { OutsideRequest, Passage } from "../online";
 import type { FromPassage, ToPassage } from "./protocol";
 
@@ -19,7 +20,11 @@ export function createPassage(on: Readable<boolean>, open: () => PassageLink = o
     on.subscribe(isOn => {
         if (isOn) return;
         worker?.close(
-            new DrydockError("online.off", "The internet was switched off.", "Switch it on again to continue."),
+            new DrydockError(
+                "online.off",
+                msg("The internet was switched off."),
+                msg("Switch it on again to continue."),
+            ),
         );
         worker = undefined;
     });
@@ -53,8 +58,8 @@ class PassageWorker {
                 this.close(
                     new DrydockError(
                         "online.worker-died",
-                        "The worker that sends requests to the internet has failed.",
-                        "Try again.",
+                        msg("The worker that sends requests to the internet has failed."),
+                        msg("Try again."),
                         { cause: reason },
                     ),
                 );

@@ -1,6 +1,7 @@
 /** `http://conda.lab/conda-forge/`: a conda channel, read-only, with unchanged packages of conda-forge. */
 import { Hono } from "hono";
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { sendBundleFile } from "../bundle-file";
 import { kept, readIndex } from "../bundle-index";
 import type { Bundle, IndexEnv } from "../internet";
@@ -16,7 +17,7 @@ type CondaRecord = v.InferOutput<typeof recordSchema>;
 /** Rejects with "internet.damaged" if the index is not in the form that the image build writes. */
 export async function readCondaIndex(bundle: Bundle): Promise<CondaRecord[]> {
     const schema = v.object({ packages: v.array(recordSchema) });
-    return (await readIndex(bundle, `${FOLDER}index.json`, schema, "conda packages")).packages;
+    return (await readIndex(bundle, `${FOLDER}index.json`, schema, msg("conda packages"))).packages;
 }
 
 export function condaLab(bundle: Bundle): Hono<IndexEnv> {

@@ -7,6 +7,7 @@
  */
 import { Hono } from "hono";
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { kept, readIndex } from "../bundle-index";
 import { sendBundleFile } from "../bundle-file";
 import { lackingWords } from "./debian-lacking";
@@ -26,7 +27,7 @@ type Index = v.InferOutput<typeof indexSchema>;
 const SOURCE = "deb [signed-by=/usr/share/keyrings/debian.lab.asc] http://debian.lab/debian trixie main";
 
 export function debianLab(bundle: Bundle): Hono<IndexEnv> {
-    const index = kept(() => readIndex(bundle, `${FOLDER}index.json`, indexSchema, "Debian packages"));
+    const index = kept(() => readIndex(bundle, `${FOLDER}index.json`, indexSchema, msg("Debian packages")));
     const app = new Hono<IndexEnv>();
     app.get("/", async c => c.text(`${overview(await index())}\n`));
     app.get("/lacking", async c => {

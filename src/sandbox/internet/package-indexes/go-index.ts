@@ -1,5 +1,6 @@
 /** What the bundle says about its Go modules: `internet/go/index.json`, written when the VM image is built. */
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { readIndex } from "../bundle-index";
 import type { Bundle } from "../internet";
 
@@ -21,7 +22,7 @@ export type GoIndex = ReadonlyMap<string, GoModule>;
 
 /** Rejects with "internet.damaged" if the index is not in the form that the image build writes. */
 export async function readGoIndex(bundle: Bundle, signal?: AbortSignal): Promise<GoIndex> {
-    const { modules } = await readIndex(bundle, `${GO_FOLDER}index.json`, indexSchema, "Go modules", signal);
+    const { modules } = await readIndex(bundle, `${GO_FOLDER}index.json`, indexSchema, msg("Go modules"), signal);
     return new Map(Object.entries(modules));
 }
 

@@ -3,6 +3,7 @@
  */
 import compare from "semver/functions/compare";
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { readIndex } from "../bundle-index";
 import type { Bundle } from "../internet";
 
@@ -41,7 +42,7 @@ export async function readNodeIndex(bundle: Bundle, signal?: AbortSignal): Promi
         bundle,
         `${NODE_FOLDER}index.json`,
         indexSchema,
-        "JavaScript packages",
+        msg("JavaScript packages"),
         signal,
     );
     const all = new Map<string, NodeVersion[]>(Object.entries(packages));

@@ -1,5 +1,6 @@
 /** What the bundle says about its Python packages: `internet/python/index.json`, written when the VM image is built. */
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { readIndex } from "../bundle-index";
 import type { Bundle } from "../internet";
 
@@ -34,7 +35,7 @@ export const normalizedName = (name: string): string => name.toLowerCase().repla
 
 /** Rejects with "internet.damaged" if the index is not in the form that the image build writes. */
 export async function readPythonIndex(bundle: Bundle, folder = PYTHON_FOLDER): Promise<PythonIndex> {
-    const { packages } = await readIndex(bundle, `${folder}index.json`, indexSchema, "Python packages");
+    const { packages } = await readIndex(bundle, `${folder}index.json`, indexSchema, msg("Python packages"));
     return new Map(Object.entries(packages).map(([name, files]) => [normalizedName(name), files]));
 }
 
@@ -42,13 +43,13 @@ const leftOutSchema = v.object({ leftOut: v.optional(v.array(v.string()), []) })
 
 /** Normalised names of the packages that a site was written without. Rejects as `readPythonIndex` does. */
 export const readLeftOutPython = async (bundle: Bundle): Promise<string[]> =>
-    (await readIndex(bundle, `${PYTHON_FOLDER}index.json`, leftOutSchema, "Python packages")).leftOut;
+    (await readIndex(bundle, `${PYTHON_FOLDER}index.json`, leftOutSchema, msg("Python packages"))).leftOut;
 
 const otherPlatformsSchema = v.object({ otherPlatforms: v.optional(v.record(v.string(), sha256), {}) });
 
 /** Hashes by file name of what other computers install. Rejects as `readPythonIndex` does. */
 export const readOtherPlatforms = async (bundle: Bundle): Promise<Record<string, string>> =>
-    (await readIndex(bundle, `${PIP_FOLDER}index.json`, otherPlatformsSchema, "Python packages")).otherPlatforms;
+    (await readIndex(bundle, `${PIP_FOLDER}index.json`, otherPlatformsSchema, msg("Python packages"))).otherPlatforms;
 
 /** Name and version. Only in a source archive may the name have hyphens. */
 const partsOf = (filename: string): string[] =>

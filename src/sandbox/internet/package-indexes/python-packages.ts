@@ -1,6 +1,7 @@
 /** What python.lab offers: the core's packages, and those of the pack `pip` once it is built. */
 import { limited } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { kept } from "../bundle-index";
 import type { Bundle } from "../internet";
 import { readUnbuilt, type UnbuiltPack } from "../packs/unbuilt";
@@ -23,8 +24,8 @@ const PATIENCE = 10_000;
 const stillBuilding = (): DrydockError =>
     new DrydockError(
         "pack.slow",
-        "The server is still building the pack pip.",
-        "Run the command again in a few minutes.",
+        msg("The server is still building the pack pip."),
+        msg("Run the command again in a few minutes."),
     );
 
 /** The pack is not built, or not among the downloads. The core's packages work without it. */

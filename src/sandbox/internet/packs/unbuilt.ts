@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
 import { parseImage } from "../../../shared/domain/image-reference";
+import { msg } from "../../../shared/i18n/message";
 import { readIndex } from "../bundle-index";
 import type { Bundle } from "../internet";
 
@@ -25,7 +26,7 @@ export type UnbuiltPack = v.InferOutput<typeof packSchema>;
 /** An image from before there were packs has no such file, and lacks nothing. */
 export async function readUnbuilt(bundle: Bundle): Promise<UnbuiltPack[]> {
     try {
-        return (await readIndex(bundle, UNBUILT_PATH, v.object({ packs: v.array(packSchema) }), "packs")).packs;
+        return (await readIndex(bundle, UNBUILT_PATH, v.object({ packs: v.array(packSchema) }), msg("packs"))).packs;
     } catch (thrown) {
         if (thrown instanceof DrydockError && thrown.code === "internet.missing") return [];
         throw thrown;
@@ -44,10 +45,14 @@ export type BuildPack = (pack: UnbuiltPack) => Promise<void>;
 export const notBuilt = ({ name, summary, leftOut }: UnbuiltPack): DrydockError =>
     new DrydockError(
         "pack.not-built",
-        `The pack ${name} (${summary}) is not ${leftOut ? "on this site" : "built"}.`,
         leftOut
-            ? `Whoever publishes the site can add it: drydock site --pack ${name}`
-            : `Whoever hosts Drydock can build it: npm run drydock -- image build ${name}`,
+            ? msg("The pack {name} ({summary}) is not on this site.", { name, summary })
+            : msg("The pack {name} ({summary}) is not built.", { name, summary }),
+        leftOut
+            ? msg("Whoever publishes the site can add it: {command}", { command: `drydock site --pack ${name}` })
+            : msg("Whoever hosts Drydock can build it: {command}", {
+                  command: `npm run drydock -- image build ${name}`,
+              }),
     );
 
 export const isNotBuilt = (thrown: unknown): boolean =>

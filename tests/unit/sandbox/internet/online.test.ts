@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import type { Translatable } from "../../../../src/shared/i18n/message";
+import { inEnglish } from "../../../../src/shared/i18n/translate";
 import { encodeText, readAll } from "../../../../src/shared/bytes/bytes";
 import { DrydockError } from "../../../../src/shared/errors";
 import { Store } from "../../../../src/shared/state/store";
@@ -128,7 +130,7 @@ describe("when the browser shows no answer", () => {
         expect(response.status).toBe(502);
         const reason = /packages\.dev did not let this page read its answer.*CORS/;
         expect(await response.text()).toMatch(reason);
-        const problem = expect.stringMatching(reason) as string;
+        const problem = expect.toSatisfy((text: Translatable) => reason.test(inEnglish(text))) as Translatable;
         expect(heard.at(-1)).toEqual({ kind: "outside", address: "https://packages.dev/", problem });
     });
 

@@ -1,5 +1,6 @@
 import { DrydockError } from "../../../../shared/errors";
 import type { Bytes } from "../../../../shared/bytes/bytes";
+import { msg } from "../../../../shared/i18n/message";
 import type { ByteFiles, FileWriter } from "./byte-files";
 import { Hasher, algorithmOf, type Digest } from "../digest";
 import { randomUuid } from "../names";
@@ -53,8 +54,8 @@ export class StoredBlobs implements BlobStore {
         if (!row)
             throw new DrydockError(
                 "hub.blob-missing",
-                `The storage for pushed images has no blob ${digest}.`,
-                "Push the image again.",
+                msg("The storage for pushed images has no blob {digest}.", { digest }),
+                msg("Push the image again."),
             );
         try {
             return await this.files.open(row.file, start, end);
@@ -125,8 +126,12 @@ class StoredDraft implements Draft {
             if (actual !== digest)
                 throw new DrydockError(
                     "hub.digest-mismatch",
-                    `The ${this.bytes} bytes have the digest ${actual}, not ${digest}.`,
-                    "Send the bytes again.",
+                    msg("The {bytes} bytes have the digest {actual}, not {digest}.", {
+                        bytes: this.bytes,
+                        actual,
+                        digest,
+                    }),
+                    msg("Send the bytes again."),
                 );
             const known = await this.records.get("blobs", digest);
             // the existing file stays: somebody may be reading it
@@ -162,6 +167,10 @@ class StoredDraft implements Draft {
 
     #mustBeOpen(): void {
         if (this.#ended)
-            throw new DrydockError("hub.draft-ended", "This upload has already ended.", "Start a new upload.");
+            throw new DrydockError(
+                "hub.draft-ended",
+                msg("This upload has already ended."),
+                msg("Start a new upload."),
+            );
     }
 }

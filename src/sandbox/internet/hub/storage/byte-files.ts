@@ -1,5 +1,6 @@
 import { DrydockError } from "../../../../shared/errors";
 import type { Bytes } from "../../../../shared/bytes/bytes";
+import { msg } from "../../../../shared/i18n/message";
 
 /** Stores the bytes of blobs: files written once, from start to end, and read in parts. */
 export interface ByteFiles {
@@ -21,9 +22,14 @@ export interface FileWriter {
 }
 
 export function fileMissing(id: string, cause?: unknown): DrydockError {
-    return new DrydockError("hub.file-missing", `The file ${id} of a pushed image is lost.`, "Push the image again.", {
-        cause,
-    });
+    return new DrydockError(
+        "hub.file-missing",
+        msg("The file {id} of a pushed image is lost.", { id }),
+        msg("Push the image again."),
+        {
+            cause,
+        },
+    );
 }
 
 /** Browsers write and clone about this much cheaply; network chunks are far smaller. */

@@ -2,6 +2,7 @@ import { openDB, type DBSchema, type IDBPDatabase } from "idb";
 import { DrydockError } from "../../../../shared/errors";
 import type { Bytes } from "../../../../shared/bytes/bytes";
 import { profileName } from "../../../../shared/browser/profile";
+import { msg } from "../../../../shared/i18n/message";
 import { tables, type Change, type Records, type Rows, type Table } from "../records";
 import { damagedRow, parseRow } from "./stored-rows";
 
@@ -34,22 +35,26 @@ export async function openHubDatabase(name = "drydock-hub"): Promise<HubDatabase
         database.close();
         throw new DrydockError(
             "hub.storage-damaged",
-            `The browser's database "${name}" with the images that you pushed is damaged.`,
-            "Push them again. The damaged database stays in the browser; a new one takes its place.",
+            msg('The browser\'s database "{name}" with the images that you pushed is damaged.', { name }),
+            msg("Push them again. The damaged database stays in the browser; a new one takes its place."),
         );
     } catch (thrown) {
         if (thrown instanceof DrydockError) throw thrown;
         if (thrown instanceof DOMException && thrown.name === "VersionError")
             throw new DrydockError(
                 "hub.storage-newer",
-                "A newer version of Drydock has kept the images that you pushed, and this version cannot read them.",
-                "Reload the page to get the newer version. Until then, images that you push are gone when the page is closed.",
+                msg(
+                    "A newer version of Drydock has kept the images that you pushed, and this version cannot read them.",
+                ),
+                msg(
+                    "Reload the page to get the newer version. Until then, images that you push are gone when the page is closed.",
+                ),
                 { cause: thrown },
             );
         throw new DrydockError(
             "hub.storage-unavailable",
-            "The browser does not let this page store anything, so pushed images would be lost.",
-            "Leave private browsing, or allow the site to store data.",
+            msg("The browser does not let this page store anything, so pushed images would be lost."),
+            msg("Leave private browsing, or allow the site to store data."),
             { cause: thrown },
         );
     }

@@ -4,6 +4,7 @@
 import * as v from "valibot";
 import { DrydockError } from "../../../../shared/errors";
 import type { Bytes } from "../../../../shared/bytes/bytes";
+import { msg, sentences } from "../../../../shared/i18n/message";
 import { algorithmOf, digestOf, parseDigest, type Digest } from "../digest";
 import { lastOf, type Rows, type Table } from "../records";
 
@@ -34,16 +35,22 @@ function checkManifest(key: string, content: Bytes): void {
         throw new TypeError("the manifest does not have the digest that it is kept under");
 }
 
-const SET_ASIDE = "It is set aside in this browser, not deleted.";
+const SET_ASIDE = msg("It is set aside in this browser, not deleted.");
 
 /** The error that tells the student what a damaged row means. */
 export function damagedRow(table: Table, key: string, cause: unknown): DrydockError {
     const name = key.split("\n")[0]!;
     const [what, advice] =
         table === "accounts"
-            ? [`The account "${name}" that this browser keeps is damaged.`, "Log in again to make it anew."]
+            ? [
+                  msg('The account "{name}" that this browser keeps is damaged.', { name }),
+                  msg("Log in again to make it anew."),
+              ]
             : table === "blobs"
-              ? ["What this browser keeps of a pushed image's layer is damaged.", "Push the image again."]
-              : [`What this browser keeps of the pushed image "${name}" is damaged.`, "Push the image again."];
-    return new DrydockError("hub.record-damaged", what, `${advice} ${SET_ASIDE}`, { cause });
+              ? [msg("What this browser keeps of a pushed image's layer is damaged."), msg("Push the image again.")]
+              : [
+                    msg('What this browser keeps of the pushed image "{name}" is damaged.', { name }),
+                    msg("Push the image again."),
+                ];
+    return new DrydockError("hub.record-damaged", what, sentences(advice, SET_ASIDE), { cause });
 }

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { decodeText, encodeText } from "../../../../../src/shared/bytes/bytes";
+import type { Translatable } from "../../../../../src/shared/i18n/message";
+import { inEnglish } from "../../../../../src/shared/i18n/translate";
 import { Store } from "../../../../../src/shared/state/store";
 import { createInternet } from "../../../../../src/sandbox/internet/router";
 import { digestOf } from "../../../../../src/sandbox/internet/hub/digest";
@@ -69,6 +71,9 @@ describe("an image that is not here", () => {
                 image: {
                     asked: "nginx:1.2",
                     words: expect.stringContaining("Nearest: nginx") as string,
+                    text: expect.toSatisfy((text: Translatable) =>
+                        inEnglish(text).includes("Nearest: nginx"),
+                    ) as Translatable,
                     standIn: "nginx",
                 },
             },
