@@ -2,6 +2,7 @@ import type { Agent, CallRecord } from "../../machine/agent/agent";
 import { asDrydockError } from "../../shared/errors";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { WhileWatched } from "../../shared/state/while-watched";
+import { msg } from "../../shared/i18n/message";
 import { engineSocket } from "../../machine/docker/transport";
 import { isStudents, toEngineCall } from "./call-record";
 import type { Calls, CallsState } from "./calls";
@@ -49,8 +50,8 @@ export class CallsWatch extends WhileWatched<CallsGuest, CallsState> implements 
             const problem = asDrydockError(
                 thrown,
                 "lab.not-recorded",
-                "The machine does not report the engine's calls.",
-                "Open the view again.",
+                msg("The machine does not report the engine's calls."),
+                msg("Open the view again."),
             );
             this.tell({ recording: false, problem });
         };

@@ -4,6 +4,7 @@ import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { Rereading } from "../../shared/state/rereading";
 import type { Feed } from "../../shared/state/store";
 import { WhileWatched } from "../../shared/state/while-watched";
+import { msg } from "../../shared/i18n/message";
 import type { Docker, DockerEvent, ImageSummary } from "../../machine/docker/docker";
 import { readInstructions } from "../../machine/docker/image-config";
 import { toSteps } from "./image-steps";
@@ -61,7 +62,7 @@ export class ImagesWatch extends WhileWatched<ImagesGuest, ImagesState> implemen
 
     #running(): ImagesGuest {
         if (this.source) return this.source;
-        throw new DrydockError("lab.no-machine", "The engine is not running.", "Wait until it has started.");
+        throw new DrydockError("lab.no-machine", msg("The engine is not running."), msg("Wait until it has started."));
     }
 
     protected follow({ docker, events }: ImagesGuest): Stop {
@@ -86,8 +87,8 @@ export class ImagesWatch extends WhileWatched<ImagesGuest, ImagesState> implemen
                 const problem = asDrydockError(
                     thrown,
                     "lab.unread",
-                    "The engine's images could not be read.",
-                    "The next change of an image tries again.",
+                    msg("The engine's images could not be read."),
+                    msg("The next change of an image tries again."),
                 );
                 this.tell({ problem });
             }

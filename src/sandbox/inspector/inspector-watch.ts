@@ -1,5 +1,6 @@
 import { DrydockError } from "../../shared/errors";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
+import { msg } from "../../shared/i18n/message";
 import type { ContainerDetails, Docker } from "../../machine/docker/docker";
 import { CallsWatch, type CallsGuest } from "./calls-watch";
 import { ImagesWatch, type ImagesGuest } from "./images-watch";
@@ -49,7 +50,7 @@ export class LabWatch implements Lab {
 
     async openApi(apiVersion: string): Promise<unknown> {
         if (this.#guest) return readOpenApi(this.#guest, apiVersion);
-        throw new DrydockError("lab.no-machine", "The cluster is not running.", "Wait until it has started.");
+        throw new DrydockError("lab.no-machine", msg("The cluster is not running."), msg("Wait until it has started."));
     }
 
     async inspect(container: string, signal?: AbortSignal): Promise<ContainerDetails | undefined> {

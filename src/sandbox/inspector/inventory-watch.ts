@@ -5,6 +5,7 @@ import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { Rereading } from "../../shared/state/rereading";
 import type { Feed } from "../../shared/state/store";
 import { WhileWatched } from "../../shared/state/while-watched";
+import { msg } from "../../shared/i18n/message";
 import type { Docker, DockerEvent } from "../../machine/docker/docker";
 import { changeOf, partToRead, type Change, type Part } from "./changes";
 import { nothing, type Inventory } from "./inventory";
@@ -91,8 +92,8 @@ export class InventoryWatch extends WhileWatched<InventoryGuest, Inventory> {
                 const problem = asDrydockError(
                     thrown,
                     "lab.unread",
-                    "The engine's containers, networks and volumes could not be read.",
-                    "The next command in a terminal tries again.",
+                    msg("The engine's containers, networks and volumes could not be read."),
+                    msg("The next command in a terminal tries again."),
                 );
                 tell({ problem });
             }

@@ -2,6 +2,7 @@
 import type { Agent } from "../../../machine/agent/agent";
 import { DrydockError } from "../../../shared/errors";
 import { kubernetesSocket } from "../../../shared/domain/kubernetes-api";
+import { msg } from "../../../shared/i18n/message";
 
 export interface KubernetesGuest {
     agent: Pick<Agent, "http">;
@@ -15,7 +16,7 @@ export async function get({ agent }: KubernetesGuest, path: string, signal: Abor
     await response.body?.cancel();
     throw new DrydockError(
         response.status === 404 ? "lab.kubernetes-not-found" : "lab.kubernetes-refused",
-        `The Kubernetes API returned status ${response.status} for ${path}.`,
-        "Try again.",
+        msg("The Kubernetes API returned status {status} for {path}.", { status: response.status, path }),
+        msg("Try again."),
     );
 }

@@ -2,6 +2,7 @@ import { delay } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
 import type { Stop } from "../../../shared/async/lifetime";
 import { WhileWatched } from "../../../shared/state/while-watched";
+import { msg } from "../../../shared/i18n/message";
 import { lines } from "../../../machine/docker/events";
 import { get, type KubernetesGuest } from "./api";
 import type { ApiObject } from "./api-objects";
@@ -60,8 +61,8 @@ export class KubernetesWatch extends WhileWatched<KubernetesGuest, KubernetesSta
                         tell();
                     }
                 } catch (cause) {
-                    const message = "The Kubernetes API is not responding.";
-                    const advice = "The Inspector tries again every few seconds.";
+                    const message = msg("The Kubernetes API is not responding.");
+                    const advice = msg("The Inspector tries again every few seconds.");
                     problems.set(kind, new DrydockError("lab.kubernetes-unread", message, advice, { cause }));
                     tell();
                 }

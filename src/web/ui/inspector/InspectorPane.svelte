@@ -1,5 +1,6 @@
 <script lang="ts">
     import UnfoldHorizontal from "@lucide/svelte/icons/unfold-horizontal";
+    import { t, translate } from "../../../shared/i18n/translate";
     import Later from "../common/Later.svelte";
     import { tabKeys } from "../common/tab-keys";
     import { getWorkbench } from "../context";
@@ -20,9 +21,9 @@
     }
 </script>
 
-<section class="side-pane" aria-label="Inspector">
+<section class="side-pane" aria-label={t("Inspector")}>
     <div class="side-bar">
-        <div class="tabs" role="tablist" aria-label="Inspector views" {@attach tabKeys}>
+        <div class="tabs" role="tablist" aria-label={t("Inspector views")} {@attach tabKeys}>
             {#each views as { tab, title } (tab)}
                 {@const active = tab === shown.tab}
                 <button
@@ -31,13 +32,16 @@
                     aria-selected={active}
                     aria-controls="lab-view"
                     tabindex={active ? 0 : -1}
-                    onclick={() => (lab.tab = tab)}>{title}</button
+                    onclick={() => (lab.tab = tab)}>{translate(title)}</button
                 >
             {/each}
         </div>
         {#if workbench.panes.sidePane}
-            <button class="icon-button" aria-label="Wider or narrower" title="Wider or narrower" onclick={widen}
-                ><UnfoldHorizontal size={15} aria-hidden="true" /></button
+            <button
+                class="icon-button"
+                aria-label={t("Wider or narrower")}
+                title={t("Wider or narrower")}
+                onclick={widen}><UnfoldHorizontal size={15} aria-hidden="true" /></button
             >
         {/if}
     </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import type { CallMessage, EngineCall } from "../../../../sandbox/inspector/calls";
     import { curlOf, plainBody } from "../../../../sandbox/inspector/curl";
     import CopyButton from "../../common/CopyButton.svelte";
@@ -21,34 +22,34 @@
 {#snippet body(title: string, message: CallMessage, text: string)}
     {#if message.kind === "binary"}
         <p class="label">{title}</p>
-        <p>{size(message.bytes)} that are not text, such as an archive</p>
+        <p>{t("{size} that are not text, such as an archive", { size: size(message.bytes) })}</p>
     {:else if text !== ""}
         <p class="label">{title}</p>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
         <pre tabindex="0">{text}</pre>
-        {#if message.kind === "cut"}<p>The beginning of {size(message.bytes)}</p>{/if}
+        {#if message.kind === "cut"}<p>{t("The beginning of {size}", { size: size(message.bytes) })}</p>{/if}
     {/if}
 {/snippet}
 
 <div class="details">
     <p class="line" translate="no">{call.method} {call.path}</p>
     {@render body(
-        "The request's body, without empty settings",
+        t("The request's body, without empty settings"),
         call.request,
         call.request.kind === "text" ? plainBody(call.request.text, 2) : call.request.text,
     )}
-    <p class="label">The response</p>
+    <p class="label">{t("The response")}</p>
     <p>{answerWords(call)}</p>
-    {@render body(call.raw ? "What came back" : "Response body", call.answer, pretty(call.answer.text))}
+    {@render body(call.raw ? t("What came back") : t("Response body"), call.answer, pretty(call.answer.text))}
     {#if curl}
-        <p class="label" id="curl-{call.id}">Equivalent curl command</p>
+        <p class="label" id="curl-{call.id}">{t("Equivalent curl command")}</p>
         <div class="curl">
             <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
             <pre tabindex="0" aria-labelledby="curl-{call.id}">{curl}</pre>
-            <CopyButton text={curl} label="Copy the curl command" />
+            <CopyButton text={curl} label={t("Copy the curl command")} />
         </div>
     {:else}
-        <p>curl cannot send this one: the request is an archive, or the connection leaves HTTP.</p>
+        <p>{t("curl cannot send this one: the request is an archive, or the connection leaves HTTP.")}</p>
     {/if}
 </div>
 

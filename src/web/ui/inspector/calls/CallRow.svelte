@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import type { EngineCall } from "../../../../sandbox/inspector/calls";
     import { lasting } from "../../common/format";
     import OpenableRow from "../../common/OpenableRow.svelte";
@@ -26,7 +27,13 @@
                     ? "…"
                     : "–"}{:else}{call.status}{/if}</td
         >
-        <td>{call.ended === undefined ? (call.state === "open" ? "open" : "–") : lasting(call.ended - call.began)}</td>
+        <td
+            >{call.ended === undefined
+                ? call.state === "open"
+                    ? t("open", undefined, "state of a connection")
+                    : "–"
+                : lasting(call.ended - call.began)}</td
+        >
     {/snippet}
     {#snippet details()}<CallDetails {call} />{/snippet}
 </OpenableRow>

@@ -1,7 +1,10 @@
 <script lang="ts">
     import ListX from "@lucide/svelte/icons/list-x";
+    import { msg } from "../../../../shared/i18n/message";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import { Watched } from "../../common/watched.svelte";
     import { getWorkbench } from "../../context";
+    import Rich from "../../translation/Rich.svelte";
     import CallRow from "./CallRow.svelte";
     import { runsOf } from "./runs";
 
@@ -11,40 +14,57 @@
     const runs = $derived(runsOf(found.calls));
 </script>
 
-<section class="calls" aria-label="Calls to the engine">
+<section class="calls" aria-label={t("Calls to the engine")}>
     {#if found.problem}
         <div class="nothing" role="alert">
-            <h2>{found.problem.message}</h2>
-            <p>{found.problem.advice}</p>
+            <h2>{translate(found.problem.texts.message)}</h2>
+            <p>{translate(found.problem.texts.advice)}</p>
         </div>
     {:else if runs.length === 0}
         <div class="nothing">
-            <h2>No calls yet</h2>
+            <h2>{t("No calls yet")}</h2>
             <p>
-                Run <code>docker ps</code> in the terminal. Its requests to the engine, and the engine's responses, appear
-                here.
+                <Rich
+                    text={msg(
+                        "Run <code>docker ps</code> in the terminal. Its requests to the engine, and the engine's responses, appear here.",
+                    )}
+                />
             </p>
         </div>
     {:else}
         <div class="head">
-            <p>The requests that your commands send to the engine, through <code>/var/run/docker.sock</code></p>
-            <button class="icon-button" aria-label="Clear the list" title="Clear" onclick={() => calls.clear()}
-                ><ListX size={16} /></button
+            <p>
+                <Rich
+                    text={msg(
+                        "The requests that your commands send to the engine, through <code>/var/run/docker.sock</code>",
+                    )}
+                />
+            </p>
+            <button
+                class="icon-button"
+                aria-label={t("Clear the list")}
+                title={t("Clear")}
+                onclick={() => calls.clear()}><ListX size={16} /></button
             >
         </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-        <div class="side-body" tabindex="0" role="group" aria-label="Calls, newest command first">
+        <div class="side-body" tabindex="0" role="group" aria-label={t("Calls, newest command first")}>
             <table>
-                <caption class="visually-hidden">Calls to the engine, by command, newest first</caption>
+                <caption class="visually-hidden">{t("Calls to the engine, by command, newest first")}</caption>
                 <colgroup><col /><col class="status" /><col class="time" /></colgroup>
                 <thead class="visually-hidden"
-                    ><tr><th scope="col">Request</th><th scope="col">Response</th><th scope="col">Time</th></tr></thead
+                    ><tr
+                        ><th scope="col">{t("Request")}</th><th scope="col">{t("Response")}</th><th scope="col"
+                            >{t("Time", undefined, "duration")}</th
+                        ></tr
+                    ></thead
                 >
                 {#each runs as run (run.id)}
                     <tbody>
                         <tr class="run"
                             ><th colspan="3" scope="rowgroup"
-                                ><code>{run.command}</code>{#if run.fromContainer}<span>in a container</span>{/if}</th
+                                ><code>{run.command}</code>{#if run.fromContainer}<span>{t("in a container")}</span
+                                    >{/if}</th
                             ></tr
                         >
                         {#each run.calls as call (call.id)}<CallRow {call} />{/each}
@@ -52,7 +72,9 @@
                 {/each}
             </table>
             {#if found.missed > 0}<p class="missed">
-                    {found.missed} more came too fast to be shown.
+                    {t("{count, plural, one {# more came} other {# more came}} too fast to be shown.", {
+                        count: found.missed,
+                    })}
                 </p>{/if}
         </div>
     {/if}
@@ -78,7 +100,7 @@
     .head p {
         flex: 1;
     }
-    .head code {
+    .head :global(code) {
         font-size: inherit;
     }
     table {

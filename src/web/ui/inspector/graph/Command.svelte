@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import CopyButton from "../../common/CopyButton.svelte";
     import { getWorkbench } from "../../context";
     import { pressRun } from "../../lesson/press-run";
@@ -10,8 +11,12 @@
 
 <div class="command">
     <code>{line}</code>
-    <CopyButton text={line} label="Copy {line}" />
-    <button class="button quiet run" aria-label="Run {line}" onclick={() => pressRun(workbench, line)}>Run</button>
+    <CopyButton text={line} label={t("Copy {command}", { command: line })} />
+    <button
+        class="button quiet run"
+        aria-label={t("Run {command}", { command: line })}
+        onclick={() => pressRun(workbench, line)}>{t("Run", undefined, "button")}</button
+    >
 </div>
 
 <style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import { card } from "./arrange";
     import { getGraph } from "./graph.svelte";
     import ThingButton from "./ThingButton.svelte";
@@ -15,17 +16,23 @@
     const addresses = $derived(
         Object.entries(container.networks)
             .filter(([name]) => name !== "none")
-            .map(([, { address }]) => address || "no address"),
+            .map(([, { address }]) => address || t("no address")),
     );
     const paths = $derived(
         container.mounts
             .filter(({ kind }) => kind === "volume" || kind === "bind")
-            .map(({ destination, readOnly }) => `${destination}${readOnly ? " (read-only)" : ""}`),
+            .map(({ destination, readOnly }) =>
+                readOnly ? t("{path} (read-only)", { path: destination }) : destination,
+            ),
     );
     const lines = $derived(Array.from({ length: Math.max(addresses.length, paths.length) }, (_, index) => index));
 </script>
 
-<ThingButton {thing} shape="card" label="Container {thing.name}, {words || 'running'}">
+<ThingButton
+    {thing}
+    shape="card"
+    label={t("Container {name}, {state}", { name: thing.name, state: words || container.state })}
+>
     <div
         class="inside {container.state}"
         class:compact

@@ -3,13 +3,14 @@
     import { tick } from "svelte";
     import { isAbort } from "../../../../shared/errors";
     import { shellWord } from "../../../../shared/text/shell-word";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import type { ContainerDetails } from "../../../../machine/docker/docker";
     import { getWorkbench } from "../../context";
     import Command from "./Command.svelte";
     import { getGraph } from "./graph.svelte";
     import type { Thing } from "./things";
     import { tellContainer, tellNetwork, tellStorage, type Told } from "./descriptions";
-    import { kindWords, shortName, webPorts } from "./words";
+    import { kindWords, shortName, thingWords, webPorts } from "./words";
 
     let { thing }: { thing: Thing } = $props();
     const workbench = getWorkbench();
@@ -83,22 +84,24 @@
     };
 </script>
 
-<section aria-label="Details of {kindWords[thing.kind]} {shortName(thing.name)}">
+<section aria-label={t("Details of {thing}", { thing: thingWords(thing) })}>
     <div class="head">
         <h2 title={thing.name}>{shortName(thing.name)}</h2>
-        <span>{kindWords[thing.kind]}</span>
+        <span>{translate(kindWords[thing.kind])}</span>
         {#each ports as port (port)}
-            <button class="button" onclick={() => workbench.preview.open(port, "/")}>Open :{port}</button>
+            <button class="button" onclick={() => workbench.preview.open(port, "/")}
+                >{t("Open :{port}", { port })}</button
+            >
         {/each}
-        <button class="icon-button" aria-label="Close the details" title="Close" onclick={() => void close()}
+        <button class="icon-button" aria-label={t("Close the details")} title={t("Close")} onclick={() => void close()}
             ><X size={15} aria-hidden="true" /></button
         >
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-    <div class="body" tabindex="0" role="group" aria-label="What the engine says">
+    <div class="body" tabindex="0" role="group" aria-label={t("What the engine says")}>
         <Command line={command} />
         <dl>
-            {#each told as [heading, lines] (heading)}
+            {#each told as [heading, lines], row (row)}
                 <dt>{heading}</dt>
                 <dd>
                     {#each lines as line, index (index)}<div>{line}</div>{/each}
@@ -106,10 +109,10 @@
             {/each}
         </dl>
         {#if thing.kind === "container"}
-            <h3>Log</h3>
+            <h3>{t("Log", undefined, "a container's output")}</h3>
             <Command line="docker logs --tail {LOG_LINES} {thing.name}" />
             <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-            <pre tabindex="0" {@attach atEnd}>{log || "It has printed nothing."}</pre>
+            <pre tabindex="0" {@attach atEnd}>{log || t("It has printed nothing.")}</pre>
         {/if}
     </div>
 </section>

@@ -2,7 +2,11 @@
     import ListTree from "@lucide/svelte/icons/list-tree";
     import Workflow from "@lucide/svelte/icons/workflow";
     import { untrack } from "svelte";
+    import { textWithAdviceOf } from "../../../../shared/errors";
+    import { msg } from "../../../../shared/i18n/message";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import { getWorkbench } from "../../context";
+    import Rich from "../../translation/Rich.svelte";
     import Details from "./Details.svelte";
     import { Graph, setGraph } from "./graph.svelte";
     import Picture from "./Picture.svelte";
@@ -33,8 +37,8 @@
         {/if}
         <button
             class="icon-button"
-            aria-label={graph.asTree ? "Show as a picture" : "Show as a tree"}
-            title={graph.asTree ? "Show as a picture" : "Show as a tree"}
+            aria-label={graph.asTree ? t("Show as a picture") : t("Show as a tree")}
+            title={graph.asTree ? t("Show as a picture") : t("Show as a tree")}
             onclick={() => (graph.asTree = !graph.asTree)}
             >{#if graph.asTree}<Workflow size={15} aria-hidden="true" />{:else}<ListTree
                     size={15}
@@ -42,15 +46,15 @@
                 />{/if}</button
         >
     </div>
-    {#if problem}<p class="problem" role="alert">{problem.message} {problem.advice}</p>{/if}
+    {#if problem}<p class="problem" role="alert">{translate(textWithAdviceOf(problem))}</p>{/if}
     <div class="body">
         <div class="things">
             {#if !known}
                 <div class="nothing">
                     <h2>
                         {workbench.machine.state.kind === "ready"
-                            ? "Asking the engine"
-                            : "The machine is not ready yet"}
+                            ? t("Asking the engine")
+                            : t("The machine is not ready yet")}
                     </h2>
                 </div>
             {:else if graph.asTree && !empty}
@@ -61,10 +65,13 @@
             {/if}
             {#if known && empty}
                 <div class="nothing">
-                    <h2>No containers yet</h2>
+                    <h2>{t("No containers yet")}</h2>
                     <p>
-                        Start one with <code>docker run</code>. It appears here with its network, its volumes and its
-                        ports.
+                        <Rich
+                            text={msg(
+                                "Start one with <code>docker run</code>. It appears here with its network, its volumes and its ports.",
+                            )}
+                        />
                     </p>
                 </div>
             {/if}

@@ -5,6 +5,7 @@
     import { Panel, Position, SvelteFlow, type Edge, type Node, type Viewport } from "@xyflow/svelte";
     import "@xyflow/svelte/dist/base.css";
     import { untrack } from "svelte";
+    import { t } from "../../../../shared/i18n/translate";
     import { arrows } from "../../cluster/places";
     import { arrange, type Box } from "./arrange";
     import ContainerCard from "./ContainerCard.svelte";
@@ -57,7 +58,7 @@
             source: from,
             target: to,
             data: { key, path },
-            domAttributes: { "aria-hidden": true },
+            domAttributes: { "aria-hidden": true, "aria-label": undefined, "aria-roledescription": undefined },
         })),
     );
 
@@ -101,16 +102,32 @@
             if (places.length === 1) reveal(places[0]!.box);
         });
     });
+
+    /** Svelte Flow's defaults are English, and describe keys that are switched off here. */
+    const ariaLabelConfig = {
+        "node.a11yDescription.default": "",
+        "node.a11yDescription.keyboardDisabled": "",
+        "edge.a11yDescription.default": "",
+    };
+
+    /** The library has no setting for this link's label. */
+    function labelAttribution(picture: HTMLElement): void {
+        if (width > 0)
+            picture
+                .querySelector(".svelte-flow__attribution a")
+                ?.setAttribute("aria-label", t("Svelte Flow attribution"));
+    }
 </script>
 
 <div
     class="picture"
     role="group"
-    aria-label="Containers and their connections. Arrow keys move, Enter shows details."
+    aria-label={t("Containers and their connections. Arrow keys move, Enter shows details.")}
     bind:clientWidth={width}
     bind:clientHeight={height}
     onfocusin={onFocus}
     {@attach arrows}
+    {@attach labelAttribution}
 >
     {#if width > 0}
         <SvelteFlow
@@ -140,19 +157,23 @@
             panActivationKey={null}
             zoomActivationKey={null}
             disableKeyboardA11y
+            {ariaLabelConfig}
             attributionPosition="bottom-left"
         >
             <Panel position="bottom-right" class="zoom">
-                <button class="icon-button" aria-label="Smaller" title="Smaller" onclick={() => zoom(1 / 1.25)}
-                    ><ZoomOut size={15} aria-hidden="true" /></button
+                <button
+                    class="icon-button"
+                    aria-label={t("Smaller")}
+                    title={t("Smaller")}
+                    onclick={() => zoom(1 / 1.25)}><ZoomOut size={15} aria-hidden="true" /></button
                 >
-                <button class="icon-button" aria-label="Larger" title="Larger" onclick={() => zoom(1.25)}
+                <button class="icon-button" aria-label={t("Larger")} title={t("Larger")} onclick={() => zoom(1.25)}
                     ><ZoomIn size={15} aria-hidden="true" /></button
                 >
                 <button
                     class="icon-button"
-                    aria-label="Show all"
-                    title="Show all"
+                    aria-label={t("Show all")}
+                    title={t("Show all")}
                     aria-pressed={showsWhole && whole < 1}
                     onclick={fit}><Maximize size={15} aria-hidden="true" /></button
                 >

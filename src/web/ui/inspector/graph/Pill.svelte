@@ -4,7 +4,7 @@
     import Network from "@lucide/svelte/icons/network";
     import ThingButton from "./ThingButton.svelte";
     import type { Thing } from "./things";
-    import { kindWords, shortName } from "./words";
+    import { shortName, thingWords } from "./words";
 
     let { data }: { data: { thing: Thing } } = $props();
     const { thing } = $derived(data);
@@ -13,7 +13,7 @@
 </script>
 
 <div class="place {thing.kind}">
-    <ThingButton {thing} shape="pill" title={thing.name} label="{kindWords[thing.kind]} {shortName(thing.name)}">
+    <ThingButton {thing} shape="pill" title={thing.name} label={thingWords(thing)}>
         <div class="inside" translate="no">
             <Icon size={13} aria-hidden="true" />
             <span class="name" aria-hidden="true">{shortName(thing.name)}</span>

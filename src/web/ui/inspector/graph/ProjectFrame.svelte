@@ -1,8 +1,10 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
+
     let { data }: { data: { project: string } } = $props();
 </script>
 
-<div class="frame"><span title="Compose project">{data.project}</span></div>
+<div class="frame"><span title={t("Compose project")}>{data.project}</span></div>
 
 <style>
     .frame {

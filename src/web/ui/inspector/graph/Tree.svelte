@@ -8,6 +8,7 @@
     import Network from "@lucide/svelte/icons/network";
     import Plug from "@lucide/svelte/icons/plug";
     import { SvelteSet } from "svelte/reactivity";
+    import { t } from "../../../../shared/i18n/translate";
     import { getGraph } from "./graph.svelte";
     import { treeRows, type TreeRow } from "./tree-rows";
 
@@ -53,7 +54,7 @@
     }
 </script>
 
-<div class="tree" role="tree" aria-label="What the engine holds" bind:this={tree}>
+<div class="tree" role="tree" aria-label={t("What the engine holds")} bind:this={tree}>
     {#each rows as row (row.id)}
         {@const Icon = icons[row.kind]}
         <div

@@ -1,8 +1,10 @@
 /** What the engine knows of a thing (`docker inspect`), told in words: pairs of a heading and what stands beside it. */
-import type { ContainerDetails, NetworkDetails } from "../../../../machine/docker/docker";
-import { shellWords, times } from "../../../../course/checks/outcome";
+import { list } from "../../../../shared/i18n/message";
+import { t } from "../../../../shared/i18n/translate";
+import type { ContainerDetails, Mount, NetworkDetails } from "../../../../machine/docker/docker";
+import { shellWords } from "../../../../course/checks/outcome";
 import { maskWords } from "../../../../sandbox/inspector/secrets";
-import { ago, memory, plural } from "../../common/format";
+import { ago, memory } from "../../common/format";
 import type { Group } from "./things";
 import { portWords, shortName } from "./words";
 
@@ -16,60 +18,74 @@ function stateOf(found: ContainerDetails, now: number): string[] {
     const { state, exitCode, oomKilled, error, startedAt, finishedAt, health, healthOutput, restartCount } = found;
     const told =
         state === "running"
-            ? `running, started ${since(startedAt, now)}`
+            ? t("running, started {ago}", { ago: since(startedAt, now) })
             : state === "exited"
-              ? `exited with code ${exitCode}, ${since(finishedAt, now)}`
+              ? t("exited with code {code}, {ago}", { code: String(exitCode), ago: since(finishedAt, now) })
               : state === "created"
-                ? "created, never started"
+                ? t("created, never started")
                 : state;
     return [
         told,
-        oomKilled && "killed: it exceeded its memory limit",
+        oomKilled && t("killed: it exceeded its memory limit"),
         error,
-        health !== "none" && `health check: ${health}`,
+        health !== "none" && t("health check: {health}", { health }),
         health === "unhealthy" && healthOutput.trim(),
-        restartCount > 0 && `restarted ${times(restartCount)}`,
+        restartCount > 0 &&
+            t("{count, plural, =1 {restarted once} =2 {restarted twice} other {restarted # times}}", {
+                count: restartCount,
+            }),
     ].filter(has);
+}
+
+function mountWords({ kind, name, source, destination: path, readOnly }: Mount): string {
+    const storage =
+        kind === "volume"
+            ? t("volume {name}", { name: shortName(name ?? "") })
+            : kind === "bind"
+              ? t("folder {path}", { path: source })
+              : kind;
+    return readOnly ? t("{path}: {storage}, read-only", { path, storage }) : `${path}: ${storage}`;
 }
 
 const limitsOf = ({ memoryLimit, nanoCpus, pidsLimit }: ContainerDetails): string[] =>
     [
-        memoryLimit > 0 && `${memory(memoryLimit)} MB of memory`,
-        nanoCpus > 0 && plural(nanoCpus / 1e9, "CPU"),
-        pidsLimit > 0 && plural(pidsLimit, "process", "processes"),
+        memoryLimit > 0 && t("{megabytes} MB of memory", { megabytes: memory(memoryLimit) }),
+        nanoCpus > 0 && t("{count, plural, one {# CPU} other {# CPUs}}", { count: nanoCpus / 1e9 }),
+        pidsLimit > 0 && t("{count, plural, one {# process} other {# processes}}", { count: pidsLimit }),
     ].filter(has);
 
 /** `now`: milliseconds since 1970. */
 export function tellContainer(found: ContainerDetails, now: number): Told[] {
     const { entrypoint, command, workingFolder, user, ports, mounts, networks, env, restartPolicy } = found;
     const all: Told[] = [
-        ["State", stateOf(found, now)],
-        ["Image", [found.image]],
-        ["Command", [shellWords(maskWords([...entrypoint, ...command]))]],
-        ["Runs in", [`${workingFolder || "/"} as ${user || "root"}`]],
+        [t("State", undefined, "of a container"), stateOf(found, now)],
+        [t("Image", undefined, "Docker image"), [found.image]],
+        [t("Command"), [shellWords(maskWords([...entrypoint, ...command]))]],
+        [t("Runs in"), [t("{folder} as {user}", { folder: workingFolder || "/", user: user || "root" })]],
         [
-            "Ports",
-            ports.map(port => (port.hostPort === undefined ? `${portWords(port)}, not published` : portWords(port))),
+            t("Ports"),
+            ports.map(port =>
+                port.hostPort === undefined ? t("{port}, not published", { port: portWords(port) }) : portWords(port),
+            ),
         ],
         [
-            "Networks",
+            t("Networks"),
             Object.entries(networks).map(([name, { address, aliases }]) =>
                 address === ""
-                    ? `${name}, without an address`
-                    : `${name}: ${address}${aliases.length > 0 ? `, called ${aliases.join(", ")}` : ""}`,
+                    ? t("{name}, without an address", { name })
+                    : aliases.length > 0
+                      ? t("{name}: {address}, called {aliases}", { name, address, aliases: list(aliases, "commas") })
+                      : `${name}: ${address}`,
             ),
         ],
+        [t("Storage"), mounts.map(mountWords)],
+        [t("Limits"), limitsOf(found)],
         [
-            "Storage",
-            mounts.map(
-                ({ kind, name, source, destination, readOnly }) =>
-                    `${destination}: ${kind === "volume" ? `volume ${shortName(name ?? "")}` : kind === "bind" ? `folder ${source}` : kind}${readOnly ? ", read-only" : ""}`,
-            ),
+            t("Restarts", undefined, "restart policy"),
+            restartPolicy === "no" || restartPolicy === "" ? [] : [restartPolicy],
         ],
-        ["Limits", limitsOf(found)],
-        ["Restarts", restartPolicy === "no" || restartPolicy === "" ? [] : [restartPolicy]],
         [
-            "Variables",
+            t("Variables"),
             maskWords(
                 Object.entries(env)
                     .filter(([name]) => name !== "PATH")
@@ -87,14 +103,19 @@ export function tellNetwork(
     name: string,
 ): Told[] {
     const all: Told[] = [
-        ["Driver", [network?.driver ?? ""]],
-        ["Addresses", network?.subnets ?? []],
+        [t("Driver"), [network?.driver ?? ""]],
+        [t("Addresses"), network?.subnets ?? []],
         [
-            "Joined by",
+            t("Joined by"),
             members.map(member => {
                 const end = member.networks[name];
                 const names = (end?.aliases ?? []).filter(alias => alias !== member.name);
-                return `${member.name}${end?.address ? `: ${end.address}` : ", without an address"}${names.length > 0 ? `, also called ${names.join(", ")}` : ""}`;
+                const container = end?.address
+                    ? `${member.name}: ${end.address}`
+                    : t("{name}, without an address", { name: member.name });
+                return names.length > 0
+                    ? t("{container}, also called {aliases}", { container, aliases: list(names, "commas") })
+                    : container;
             }),
         ],
     ];
@@ -109,7 +130,7 @@ export function tellStorage(key: string, place: string | undefined, groups: read
             .map(({ container, words }) => `${containers.find(one => one.key === container)?.name}: ${words}`),
     );
     return [
-        ["Mounted by", users.length > 0 ? users : ["no container"]],
-        ["Stored in", place === undefined ? [] : [place]],
+        [t("Mounted by"), users.length > 0 ? users : [t("no container")]],
+        [t("Stored in"), place === undefined ? [] : [place]],
     ].filter((told): told is [string, string[]] => told[1]!.length > 0);
 }

@@ -1,4 +1,6 @@
 import { createContext } from "svelte";
+import type { Translatable } from "../../../../shared/i18n/message";
+import { translate } from "../../../../shared/i18n/translate";
 import type { Lab } from "../../../../sandbox/inspector/inspector";
 import type { Inventory } from "../../../../sandbox/inspector/inventory";
 import { Watched } from "../../common/watched.svelte";
@@ -15,7 +17,7 @@ export class Graph {
     #pointed = $state<string>();
     /** Keys of things and links that have changed, and until when they are lit. */
     #lit = $state.raw<ReadonlyMap<string, number>>(new Map());
-    #news = $state("");
+    #news = $state.raw<Translatable>("");
     readonly #inventory: Watched<Inventory>;
 
     constructor(readonly lab: Lab) {
@@ -63,7 +65,7 @@ export class Graph {
 
     /** What has just happened, in words; "" when that is a while ago. */
     get news(): string {
-        return this.#news;
+        return translate(this.#news);
     }
 
     /** Call it with each new list of changes. */

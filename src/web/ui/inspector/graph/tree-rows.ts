@@ -1,3 +1,4 @@
+import { t } from "../../../../shared/i18n/translate";
 import type { Group, Kind, Thing } from "./things";
 import { countWords, portWords, publishedPorts, shortName, stateWords } from "./words";
 
@@ -28,7 +29,7 @@ export function treeRows(groups: readonly Group[], closed: ReadonlySet<string>):
                 id,
                 level: 1,
                 kind: "project",
-                label: project || "No project",
+                label: project || t("No project"),
                 detail: countWords(containers.length, networks.length, volumes),
                 open: isOpen,
                 thing: undefined,
@@ -50,7 +51,8 @@ export function treeRows(groups: readonly Group[], closed: ReadonlySet<string>):
                     .filter(link => link.container === key)
                     .map(({ other, words }): Omit<TreeRow, "id" | "level"> => {
                         const found = others.get(other)!;
-                        const joined = found.kind === "network" ? words || "no address" : `at ${words}`;
+                        const joined =
+                            found.kind === "network" ? words || t("no address") : t("at {path}", { path: words });
                         return {
                             kind: found.kind,
                             label: shortName(found.name),
@@ -62,7 +64,7 @@ export function treeRows(groups: readonly Group[], closed: ReadonlySet<string>):
             ];
             const containerId = `${project}/${key}`;
             const open = below.length === 0 ? undefined : !closed.has(containerId);
-            const detail = `${stateWords(container) || "running"}, ${container.image}`;
+            const detail = `${stateWords(container) || container.state}, ${container.image}`;
             rows.push({ id: containerId, level, kind: "container", label: name, detail, open, thing });
             if (open)
                 rows.push(...below.map((row, index) => ({ ...row, id: `${containerId}/${index}`, level: level + 1 })));

@@ -1,5 +1,7 @@
 <!-- The cluster is watched only while this exists. -->
 <script lang="ts">
+    import { textWithAdviceOf } from "../../../../shared/errors";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import { MOST_OBJECTS } from "../../../../sandbox/inspector/kubernetes/objects";
     import { Watched } from "../../common/watched.svelte";
     import { getWorkbench } from "../../context";
@@ -13,15 +15,17 @@
 
 {#if known}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, and has nothing else that takes the focus) -->
-    <div class="picture" role="region" aria-label="Kubernetes objects" tabindex="0">
-        {#if problem}<p class="note" role="alert">{problem.message} {problem.advice}</p>{/if}
-        {#if truncated}<p class="note">Only {MOST_OBJECTS} objects of each kind are shown.</p>{/if}
+    <div class="picture" role="region" aria-label={t("Kubernetes objects")} tabindex="0">
+        {#if problem}<p class="note" role="alert">{translate(textWithAdviceOf(problem))}</p>{/if}
+        {#if truncated}<p class="note">
+                {t("Only {count, number} objects of each kind are shown.", { count: MOST_OBJECTS })}
+            </p>{/if}
         {#each namespaces as namespace (namespace.name)}<NamespaceSection {namespace} />{/each}
     </div>
 {:else}
     <div class="nothing">
-        <h2>Waiting for the cluster</h2>
-        {#if problem}<p>{problem.message} {problem.advice}</p>{/if}
+        <h2>{t("Waiting for the cluster")}</h2>
+        {#if problem}<p>{translate(textWithAdviceOf(problem))}</p>{/if}
     </div>
 {/if}
 

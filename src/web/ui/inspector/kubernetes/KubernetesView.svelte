@@ -1,5 +1,6 @@
 <!-- The view "graph" in a lesson with Kubernetes. -->
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import Later from "../../common/Later.svelte";
     import ClusterPicture from "./ClusterPicture.svelte";
 
@@ -8,7 +9,7 @@
 </script>
 
 <div class="kubernetes">
-    <div class="choice" role="group" aria-label="What the graph shows">
+    <div class="choice" role="group" aria-label={t("What the graph shows")}>
         <button aria-pressed={!docker} onclick={() => (docker = false)}>Kubernetes</button>
         <button aria-pressed={docker} onclick={() => (docker = true)}>Docker</button>
     </div>

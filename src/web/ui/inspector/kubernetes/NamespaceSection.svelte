@@ -1,4 +1,7 @@
 <script lang="ts">
+    import { msg } from "../../../../shared/i18n/message";
+    import { t } from "../../../../shared/i18n/translate";
+    import Rich from "../../translation/Rich.svelte";
     import Box from "./Box.svelte";
     import type { Namespace, ReplicaSetBox } from "./namespaces";
     import PodCard from "./PodCard.svelte";
@@ -8,15 +11,25 @@
 </script>
 
 {#snippet replicaSet(set: ReplicaSetBox)}
-    {@const revision = set.revision === undefined ? "" : `revision ${set.revision}, `}
-    <Box kind="ReplicaSet" name={set.name} facts="{revision}{set.ready}/{set.desired} ready">
+    {@const { revision, ready, desired } = set}
+    <Box
+        kind="ReplicaSet"
+        name={set.name}
+        facts={revision === undefined
+            ? t("{ready}/{desired} ready", { ready, desired })
+            : t("revision {revision}, {ready}/{desired} ready", { revision, ready, desired })}
+    >
         {#each set.pods as pod (pod.uid)}<PodCard {pod} />{/each}
     </Box>
 {/snippet}
 
-<h2>Namespace {namespace.name}</h2>
+<h2>{t("Namespace {name}", { name: namespace.name })}</h2>
 {#each namespace.deployments as deployment (deployment.uid)}
-    <Box kind="Deployment" name={deployment.name} facts="{deployment.ready}/{deployment.desired} ready">
+    <Box
+        kind="Deployment"
+        name={deployment.name}
+        facts={t("{ready}/{desired} ready", { ready: deployment.ready, desired: deployment.desired })}
+    >
         {#each deployment.replicaSets as set (set.uid)}{@render replicaSet(set)}{/each}
     </Box>
 {/each}
@@ -27,11 +40,13 @@
     <Box kind="Service" name={service.name} facts={service.type}>
         {#each service.ports as port, index (index)}<p class="quiet">{portWords(port)}</p>{/each}
         {#if selector === ""}
-            <p class="quiet">No selector</p>
+            <p class="quiet">{t("No selector")}</p>
         {:else if service.pods.length === 0}
-            <p class="unmatched">The selector <code>{selector}</code> matches no Pods.</p>
+            <p class="unmatched">
+                <Rich text={msg("The selector <code>{selector}</code> matches no Pods.", { selector })} />
+            </p>
         {:else}
-            <p class="quiet">The selector <code>{selector}</code> matches:</p>
+            <p class="quiet"><Rich text={msg("The selector <code>{selector}</code> matches:", { selector })} /></p>
             {#each service.pods as pod (pod.uid)}<PodCard {pod} />{/each}
         {/if}
     </Box>

@@ -3,6 +3,7 @@
     import CircleDot from "@lucide/svelte/icons/circle-dot";
     import Hourglass from "@lucide/svelte/icons/hourglass";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
+    import { t } from "../../../../shared/i18n/translate";
     import type { Pod } from "../../../../sandbox/inspector/kubernetes/objects";
     import { healthOf, podWords } from "./words";
 
@@ -19,7 +20,11 @@
         <p><span class="quiet">Pod</span> {pod.name}</p>
         <p><strong>{pod.status}</strong> <span class="quiet">{podWords(pod)}</span></p>
         {#if withOwner}
-            <p class="quiet">{pod.owner ? `Controlled by ${pod.owner.kind} ${pod.owner.name}` : "No controller"}</p>
+            <p class="quiet">
+                {pod.owner
+                    ? t("Controlled by {kind} {name}", { kind: pod.owner.kind, name: pod.owner.name })
+                    : t("No controller")}
+            </p>
         {/if}
     </div>
 </div>

@@ -1,3 +1,4 @@
+import { t } from "../../../../shared/i18n/translate";
 import type { Labels, Pod, Service } from "../../../../sandbox/inspector/kubernetes/objects";
 
 /** "app=web,tier=front", as `kubectl get -l` takes it. */
@@ -7,10 +8,21 @@ export const selectorWords = (selector: Labels): string =>
         .join(",");
 
 export const portWords = ({ port, protocol, targetPort, nodePort }: Service["ports"][number]): string =>
-    `port ${port}/${protocol} → target port ${targetPort}${nodePort === undefined ? "" : `, node port ${nodePort}`}`;
+    nodePort === undefined
+        ? t("port {port}/{protocol} → target port {targetPort}", { port, protocol, targetPort })
+        : t("port {port}/{protocol} → target port {targetPort}, node port {nodePort}", {
+              port,
+              protocol,
+              targetPort,
+              nodePort,
+          });
 
 export const podWords = ({ ready, containers, restarts }: Pod): string =>
-    `${ready}/${containers} ready, ${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
+    t("{ready}/{containers} ready, {restarts, plural, one {# restart} other {# restarts}}", {
+        ready,
+        containers,
+        restarts,
+    });
 
 /** Statuses that a healthy Pod passes through. */
 const PASSING =

@@ -1,7 +1,9 @@
 <script lang="ts">
     import { untrack } from "svelte";
+    import { textWithAdviceOf } from "../../../../shared/errors";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import type { LayeredImage } from "../../../../sandbox/inspector/layers";
-    import { percent, plural, size } from "../../common/format";
+    import { percent, size } from "../../common/format";
     import { getWorkbench } from "../../context";
     import { ImageView } from "./image-view.svelte";
     import { nameOf } from "./layer-words";
@@ -34,32 +36,49 @@
     <header>
         <h2>{nameOf(image)}</h2>
         <p>
-            {size(image.bytes)} in {plural(image.layers.length, "layer")}{#if beside},
-                {shared === 0 ? "none" : shared} shared with {nameOf(beside)}{/if}
+            {beside
+                ? t(
+                      "{size} in {layers, plural, one {# layer} other {# layers}}, {shared, plural, =0 {none shared} other {# shared}} with {image}",
+                      {
+                          size: size(image.bytes),
+                          layers: image.layers.length,
+                          shared: shared ?? 0,
+                          image: nameOf(beside),
+                      },
+                  )
+                : t("{size} in {layers, plural, one {# layer} other {# layers}}", {
+                      size: size(image.bytes),
+                      layers: image.layers.length,
+                  })}
         </p>
         {#if image.layers.length > 1}
             <p class="waste" aria-live="polite">
                 {#if view.wasted === undefined}
-                    <button class="button quiet" onclick={() => view.countWaste(image)}>Find wasted space</button>
+                    <button class="button quiet" onclick={() => view.countWaste(image)}>{t("Find wasted space")}</button
+                    >
                 {:else if view.wasted === "reading"}
-                    Comparing the layers …
+                    {t("Comparing the layers …")}
                 {:else if view.wasted === 0}
-                    No wasted space: no layer hides files of another.
+                    {t("No wasted space: no layer hides files of another.")}
                 {:else}
-                    {size(view.wasted)} wasted ({percent(view.wasted / image.bytes)}): files that a higher layer changed
-                    or removed
+                    {t("{size} wasted ({percent}): files that a higher layer changed or removed", {
+                        size: size(view.wasted),
+                        percent: percent(view.wasted / image.bytes),
+                    })}
                 {/if}
             </p>
         {/if}
     </header>
     {#if view.problem}
-        <p class="problem" role="alert">{view.problem.message} {view.problem.advice}</p>
+        <p class="problem" role="alert">{translate(textWithAdviceOf(view.problem))}</p>
     {/if}
     {#if view.steps}
         <table>
-            <caption class="visually-hidden">Layers of {nameOf(image)}, lowest first</caption>
+            <caption class="visually-hidden">{t("Layers of {image}, lowest first", { image: nameOf(image) })}</caption>
             <colgroup><col /><col class="size" /></colgroup>
-            <thead class="visually-hidden"><tr><th scope="col">Instruction</th><th scope="col">Size</th></tr></thead>
+            <thead class="visually-hidden"
+                ><tr><th scope="col">{t("Instruction")}</th><th scope="col">{t("Size")}</th></tr></thead
+            >
             <tbody>
                 {#each view.steps as step, at (at)}
                     {@const line = view.madeBy?.lines.get(at)}
@@ -75,7 +94,7 @@
             </tbody>
         </table>
     {:else if !view.problem}
-        <p class="problem">Reading the image …</p>
+        <p class="problem">{t("Reading the image …")}</p>
     {/if}
 </section>
 

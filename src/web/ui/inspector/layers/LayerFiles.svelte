@@ -1,7 +1,9 @@
 <script lang="ts">
     import { untrack } from "svelte";
     import type { LayerChange } from "../../../../machine/agent/agent";
-    import { asDrydockError, type DrydockError } from "../../../../shared/errors";
+    import { asDrydockError, textWithAdviceOf, type DrydockError } from "../../../../shared/errors";
+    import { msg } from "../../../../shared/i18n/message";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import type { Layer } from "../../../../sandbox/inspector/layers";
     import { size } from "../../common/format";
     import { getWorkbench } from "../../context";
@@ -11,7 +13,11 @@
     const { images } = getWorkbench().lab.lab;
     /** How many files are shown at first, and are added by each click. */
     const PAGE = 50;
-    const words = { added: "added", changed: "changed", removed: "hidden" } as const;
+    const words = {
+        added: msg("added", undefined, "file"),
+        changed: msg("changed", undefined, "file"),
+        removed: msg("hidden", undefined, "file"),
+    };
 
     let changes = $state.raw<readonly LayerChange[]>();
     let problem = $state.raw<DrydockError>();
@@ -38,8 +44,8 @@
                     problem = asDrydockError(
                         thrown,
                         "lab.unread",
-                        "The layer's files could not be read.",
-                        "Close the layer and open it again.",
+                        msg("The layer's files could not be read."),
+                        msg("Close the layer and open it again."),
                     );
                 },
             );
@@ -48,15 +54,15 @@
 </script>
 
 {#if problem}
-    <p role="alert">{problem.message} {problem.advice}</p>
+    <p role="alert">{translate(textWithAdviceOf(problem))}</p>
 {:else if !changes}
-    <p>Reading the files …</p>
+    <p>{t("Reading the files …")}</p>
 {:else}
     <p>{changesInWords(changes)} {hiddenInWords(total)}</p>
     {#if files.length > PAGE || filter !== ""}
         <input
-            aria-label="Filter the files"
-            placeholder="Filter"
+            aria-label={t("Filter the files")}
+            placeholder={t("Filter")}
             bind:value={filter}
             spellcheck="false"
             autocomplete="off"
@@ -65,15 +71,19 @@
     {/if}
     {#if files.length > 0}
         <table>
-            <caption class="visually-hidden">Files, largest first</caption>
+            <caption class="visually-hidden">{t("Files, largest first")}</caption>
             <thead class="visually-hidden"
-                ><tr><th scope="col">File</th><th scope="col">Change</th><th scope="col">Size</th></tr></thead
+                ><tr
+                    ><th scope="col">{t("File")}</th><th scope="col">{t("Change", undefined, "noun")}</th><th
+                        scope="col">{t("Size")}</th
+                    ></tr
+                ></thead
             >
             <tbody>
                 {#each files.slice(0, shown) as { path, change, bytes, hidden, kind } (`${change} ${path}`)}
                     <tr class={change}>
                         <th scope="row" translate="no">/{path}{kind === "folder" ? "/" : ""}</th>
-                        <td>{words[change]}</td>
+                        <td>{translate(words[change])}</td>
                         <td class="size">{size(change === "removed" ? hidden : bytes)}</td>
                     </tr>
                 {/each}
@@ -81,7 +91,9 @@
         </table>
     {/if}
     {#if files.length > shown}
-        <button class="button" onclick={() => (shown += PAGE)}>Show more of {files.length}</button>
+        <button class="button" onclick={() => (shown += PAGE)}
+            >{t("Show more of {count}", { count: files.length })}</button
+        >
     {/if}
 {/if}
 

@@ -1,7 +1,10 @@
 <script lang="ts">
     import { sameImage } from "../../../../shared/domain/image-reference";
+    import { msg } from "../../../../shared/i18n/message";
+    import { t, translate } from "../../../../shared/i18n/translate";
     import { Watched } from "../../common/watched.svelte";
     import { getWorkbench } from "../../context";
+    import Rich from "../../translation/Rich.svelte";
     import ImageLayers from "./ImageLayers.svelte";
     import { keyOf, nameOf } from "./layer-words";
 
@@ -24,24 +27,36 @@
     }
 </script>
 
-<section class="layers" aria-label="Layers of images">
+<section class="layers" aria-label={t("Layers of images")}>
     {#if view.image !== undefined && found.known && !linked}
-        <p class="absent" role="status">There is no image <code>{view.image}</code> yet. Pull or build it first.</p>
+        <p class="absent" role="status">
+            <Rich
+                text={msg("There is no image <code>{image}</code> yet. Pull or build it first.", { image: view.image })}
+            />
+        </p>
     {/if}
     {#if chosen}
         <div class="bar">
-            <select aria-label="Image" value={keyOf(chosen)} onchange={event => select(event.currentTarget.value)}>
+            <select
+                aria-label={t("Image", undefined, "Docker image")}
+                value={keyOf(chosen)}
+                onchange={event => select(event.currentTarget.value)}
+            >
                 {#each found.images as image (image.id)}<option value={keyOf(image)}>{nameOf(image)}</option>{/each}
             </select>
-            <select aria-label="Compare with" value={second} onchange={event => (second = event.currentTarget.value)}>
-                <option value="">Compare with …</option>
+            <select
+                aria-label={t("Compare with")}
+                value={second}
+                onchange={event => (second = event.currentTarget.value)}
+            >
+                <option value="">{t("Compare with …")}</option>
                 {#each found.images.filter(image => image !== chosen) as image (image.id)}<option value={keyOf(image)}
                         >{nameOf(image)}</option
                     >{/each}
             </select>
         </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-        <div class="side-body" class:two={other} tabindex="0" role="group" aria-label="Layers">
+        <div class="side-body" class:two={other} tabindex="0" role="group" aria-label={t("Layers")}>
             {#each other ? [chosen, other] : [chosen] as image (image.id)}
                 <ImageLayers {image} images={found.images} beside={image === chosen ? other : chosen} />
             {/each}
@@ -49,13 +64,13 @@
     {:else}
         <div class="nothing" role={found.problem ? "alert" : undefined}>
             {#if found.problem}
-                <h2>{found.problem.message}</h2>
-                <p>{found.problem.advice}</p>
+                <h2>{translate(found.problem.texts.message)}</h2>
+                <p>{translate(found.problem.texts.advice)}</p>
             {:else if found.known}
-                <h2>No images yet</h2>
-                <p>Pull one with <code>docker pull busybox</code>, or build your own.</p>
+                <h2>{t("No images yet")}</h2>
+                <p><Rich text={msg("Pull one with <code>docker pull busybox</code>, or build your own.")} /></p>
             {:else}
-                <p>Reading the images …</p>
+                <p>{t("Reading the images …")}</p>
             {/if}
         </div>
     {/if}

@@ -1,7 +1,8 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import { isInLaterLayer } from "../../../../sandbox/inspector/image-steps";
     import type { ImageStep } from "../../../../sandbox/inspector/layers";
-    import { plural, size } from "../../common/format";
+    import { size } from "../../common/format";
     import OpenableRow from "../../common/OpenableRow.svelte";
     import { getWorkbench } from "../../context";
     import LayerFiles from "./LayerFiles.svelte";
@@ -20,7 +21,7 @@
     let { step, share, line, others, common = false }: Props = $props();
     const workbench = getWorkbench();
     let open = $state(false);
-    const words = $derived(step.instruction === "" ? "A layer with no history entry" : step.instruction);
+    const words = $derived(step.instruction === "" ? t("A layer with no history entry") : step.instruction);
 </script>
 
 <OpenableRow bind:open openable={step.layer !== undefined} marked={common} columns={2}>
@@ -31,20 +32,27 @@
             <p class="marks">
                 {#if line}<button
                         class="link"
-                        aria-label="Open {line.path}:{line.line}"
+                        aria-label={t("Open {path}:{line}", { path: line.path, line: line.line })}
                         onclick={() => workbench.editor.show(line.path, { line: line.line })}
                         >{line.path}:{line.line}</button
                     >{/if}
-                {#if step.together > 1}<span>one layer for {step.together} instructions</span>{/if}
+                {#if step.together > 1}<span
+                        >{t("one layer for {count, plural, one {# instruction} other {# instructions}}", {
+                            count: step.together,
+                        })}</span
+                    >{/if}
                 {#if others.length > 0}<span title={others.join(", ")}
-                        >shared with {others.length === 1 ? others[0] : plural(others.length, "other image")}</span
+                        >{t("{count, plural, =1 {shared with {image}} other {shared with # other images}}", {
+                            count: others.length,
+                            image: others[0]!,
+                        })}</span
                     >{/if}
             </p>
         {/if}
     {/snippet}
     {#snippet cells()}
         <td class:empty={!step.layer}
-            >{step.layer ? size(step.bytes) : isInLaterLayer(step) ? "see below" : "no files"}</td
+            >{step.layer ? size(step.bytes) : isInLaterLayer(step) ? t("see below") : t("no files")}</td
         >
     {/snippet}
     {#snippet details()}{#if step.layer}<LayerFiles layer={step.layer} />{/if}{/snippet}

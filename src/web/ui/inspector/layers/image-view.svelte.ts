@@ -1,5 +1,6 @@
 import { asDrydockError, type DrydockError } from "../../../../shared/errors";
 import type { Stop } from "../../../../shared/async/lifetime";
+import { msg } from "../../../../shared/i18n/message";
 import type { Images, ImageStep, LayeredImage } from "../../../../sandbox/inspector/layers";
 import type { Editor } from "../../editor/editor.svelte";
 import { findLines, isDockerfile, type MadeBy } from "./dockerfile-lines";
@@ -90,8 +91,8 @@ export class ImageView {
         this.#problem = asDrydockError(
             thrown,
             "lab.unread",
-            "The image could not be read.",
-            "Choose another one and come back, or build it again.",
+            msg("The image could not be read."),
+            msg("Choose another one and come back, or build it again."),
         );
     }
 }

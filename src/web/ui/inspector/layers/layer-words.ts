@@ -1,10 +1,11 @@
+import { t } from "../../../../shared/i18n/translate";
 import type { LayerChange } from "../../../../machine/agent/agent";
 import type { LayeredImage } from "../../../../sandbox/inspector/layers";
-import { plural, size } from "../../common/format";
+import { size } from "../../common/format";
 
 /** "web:1", or the id's first digits for an image that has lost its name. */
 export const nameOf = ({ names, id }: Pick<LayeredImage, "names" | "id">): string =>
-    names[0] ?? `without a name (${id.replace("sha256:", "").slice(0, 12)})`;
+    names[0] ?? t("without a name ({id})", { id: id.replace("sha256:", "").slice(0, 12) });
 
 /** An image's key in a list that survives a rebuild: the name moves on to the new image. */
 export const keyOf = ({ names, id }: Pick<LayeredImage, "names" | "id">): string => names[0] ?? id;
@@ -29,22 +30,37 @@ export function changesInWords(changes: readonly LayerChange[]): string {
     const added = count("added");
     const changed = count("changed");
     const removed = count("removed");
-    const parts = [
-        ...(added > 0 ? [`adds ${plural(added, "file")}`] : []),
-        ...(changed > 0 ? [`changes ${added > 0 ? changed : plural(changed, "file")}`] : []),
-        ...(removed > 0
-            ? [`hides ${added + changed > 0 ? removed : plural(removed, "file or folder", "files and folders")}`]
-            : []),
-    ];
-    if (parts.length === 0) return changes.length === 0 ? "Changes no files." : "Adds or changes folders only.";
-    const last = parts.pop()!;
-    const words = parts.length === 0 ? last : `${parts.join(", ")} and ${last}`;
-    return `${words[0]!.toUpperCase()}${words.slice(1)}.`;
+    if (added > 0 && changed > 0)
+        return removed > 0
+            ? t(
+                  "Adds {added, plural, one {# file} other {# files}}, changes {changed, number} and hides {removed, number}.",
+                  { added, changed, removed },
+              )
+            : t("Adds {added, plural, one {# file} other {# files}} and changes {changed, number}.", {
+                  added,
+                  changed,
+              });
+    if (added > 0)
+        return removed > 0
+            ? t("Adds {added, plural, one {# file} other {# files}} and hides {removed, number}.", { added, removed })
+            : t("Adds {added, plural, one {# file} other {# files}}.", { added });
+    if (changed > 0)
+        return removed > 0
+            ? t("Changes {changed, plural, one {# file} other {# files}} and hides {removed, number}.", {
+                  changed,
+                  removed,
+              })
+            : t("Changes {changed, plural, one {# file} other {# files}}.", { changed });
+    if (removed > 0)
+        return t("Hides {removed, plural, one {# file or folder} other {# files and folders}}.", { removed });
+    return changes.length === 0 ? t("Changes no files.") : t("Adds or changes folders only.");
 }
 
 /** What a hidden file costs. */
 export const hiddenInWords = ({ hidden }: Totals): string =>
-    hidden === 0 ? "" : `${size(hidden)} of the layers below stay in the image, but are hidden from containers.`;
+    hidden === 0
+        ? ""
+        : t("{size} of the layers below stay in the image, but are hidden from containers.", { size: size(hidden) });
 
 /** Largest first; what was removed counts with what it hides. */
 export const bySize = (one: LayerChange, other: LayerChange): number =>
