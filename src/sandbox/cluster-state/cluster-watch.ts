@@ -6,6 +6,7 @@ import type { Program } from "../../shared/domain/program-probe";
 import { Rereading } from "../../shared/state/rereading";
 import { Signal, Store, type Feed } from "../../shared/state/store";
 import { WhileWatched } from "../../shared/state/while-watched";
+import { msg } from "../../shared/i18n/message";
 import type { Docker, DockerEvent } from "../../machine/docker/docker";
 import type { EngineSocket } from "../../machine/docker/transport";
 import type { FaultChange, Faults } from "../network-faults/faults";
@@ -149,8 +150,8 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
                 const problem = asDrydockError(
                     thrown,
                     "cluster.unread",
-                    "The containers could not be read.",
-                    "The next command in a terminal tries again.",
+                    msg("The containers could not be read."),
+                    msg("The next command in a terminal tries again."),
                 );
                 tell({ problem });
             }

@@ -5,6 +5,7 @@ import { ByteReader } from "../../shared/bytes/byte-reader";
 import { DrydockError } from "../../shared/errors";
 import { inParallel } from "../../shared/async/parallel";
 import type { Answering, Get, Program, Send } from "../../shared/domain/program-probe";
+import { msg } from "../../shared/i18n/message";
 import type { FaultNode } from "../network-faults/faults";
 
 interface Known<Answer> {
@@ -30,7 +31,7 @@ const UNANSWERED_LIMIT = 3;
 const ASKED_AT_ONCE = 2;
 
 const noAnswer = (name: string): DrydockError =>
-    new DrydockError("cluster.silent", `${name} does not answer.`, "See whether it is running.");
+    new DrydockError("cluster.silent", msg("{name} does not answer.", { name }), msg("See whether it is running."));
 
 export class ProgramWatch<Answer> {
     readonly #found = new Map<string, Known<Answer>>();

@@ -1,6 +1,7 @@
 /** The commands that make a fault or end it, as anybody would type them. */
 import { DrydockError } from "../../shared/errors";
 import { shellWord } from "../../shared/text/shell-word";
+import { msg } from "../../shared/i18n/message";
 import type { ContainerDetails } from "../../machine/docker/docker";
 import type { FaultChange } from "./faults";
 import type { Drop, Queue } from "./kernel-faults";
@@ -48,8 +49,12 @@ function find(name: string, { containers }: Snapshot): ContainerDetails {
     if (found && found.pid > 0) return found;
     throw new DrydockError(
         "faults.unknown-container",
-        found ? `The container ${name} is not running.` : `There is no container called ${name}.`,
-        found ? `Start it: docker start ${name}` : "docker ps lists the containers that there are.",
+        found
+            ? msg("The container {name} is not running.", { name })
+            : msg("There is no container called {name}.", { name }),
+        found
+            ? msg("Start it: {command}", { command: `docker start ${name}` })
+            : msg("docker ps lists the containers that there are."),
     );
 }
 

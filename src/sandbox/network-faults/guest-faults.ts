@@ -1,5 +1,6 @@
 import type { Agent } from "../../machine/agent/agent";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { Docker } from "../../machine/docker/docker";
 import { isOwn } from "../../machine/docker/own";
 import { commandsFor } from "./commands";
@@ -37,8 +38,10 @@ export function createFaults({ agent, docker }: FaultyGuest): Faults {
         if (code !== 0)
             throw new DrydockError(
                 "faults.refused",
-                `The machine could not do that: ${stderr.trim().split("\n").at(-1) || `exit status ${code}`}`,
-                "Try again. If that fails too, reset the machine.",
+                msg("The machine could not do that: {reason}", {
+                    reason: stderr.trim().split("\n").at(-1) || msg("exit status {code}", { code }),
+                }),
+                msg("Try again. If that fails too, reset the machine."),
             );
         return stdout;
     }

@@ -2,8 +2,9 @@
 import * as v from "valibot";
 import { limited } from "../../../shared/async/abort";
 import { decodeText } from "../../../shared/bytes/bytes";
-import { DrydockError, messageOf } from "../../../shared/errors";
+import { DrydockError, messageOf, textOf } from "../../../shared/errors";
 import type { Host } from "../../../shared/domain/hosts";
+import { msg } from "../../../shared/i18n/message";
 import { Transport, type EngineSocket } from "../../../machine/docker/transport";
 import type { FaultNode } from "../../network-faults/faults";
 import { hostIn, nodesReply, servicesReply, tasksReply, unplacedIn, type Listing } from "./listing";
@@ -78,7 +79,8 @@ export class SwarmWatch {
 
     async #askOne(host: Host, signal: AbortSignal): Promise<Answer> {
         const transport = new Transport(this.engineOf(host));
-        const late = () => new DrydockError("cluster.silent", `${host} does not respond.`, "See whether it runs.");
+        const late = () =>
+            new DrydockError("cluster.silent", msg("{host} does not respond.", { host }), msg("See whether it runs."));
         const get = async <Schema extends v.GenericSchema>(path: string, schema: Schema) => {
             const options = { milliseconds: TIMEOUT_MILLISECONDS, late, signal };
             const reply = await limited(signal => transport.ask(path, { signal }), options);
@@ -109,5 +111,5 @@ function failureOf(host: Host, thrown: unknown): Answer {
     const isLate = thrown instanceof DrydockError && thrown.code === "cluster.silent";
     return isLate || message.includes("DeadlineExceeded")
         ? { kind: "timeout", host }
-        : { kind: "error", host, message };
+        : { kind: "error", host, message: textOf(thrown) };
 }

@@ -1,5 +1,6 @@
 /** The lesson's hosts as their swarm reports them. */
 import type { Host } from "../../../shared/domain/hosts";
+import type { Translatable } from "../../../shared/i18n/message";
 
 export interface Task {
     id: string;
@@ -25,7 +26,7 @@ export interface SwarmHost {
 /** Why no manager has listed the swarm. */
 export type SwarmProblem =
     | { kind: "no-leader" | "timeout"; host: Host }
-    | { kind: "error"; host: Host; message: string }
+    | { kind: "error"; host: Host; message: Translatable }
     | { kind: "no-manager" };
 
 export interface Swarm {

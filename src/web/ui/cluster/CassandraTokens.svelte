@@ -1,17 +1,23 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import { tokenOwners } from "../../../course/format/cluster-setup/kinds/cassandra/roles";
     import { getWorkbench } from "../context";
 
     const view = getWorkbench().cluster;
 </script>
 
-<h2>Token owners</h2>
+<h2>{t("Token owners")}</h2>
 <dl>
     {#each tokenOwners(view.cassandra) as { container, tokens, share } (container)}
         <div>
             <dt>{view.label(container)}</dt>
-            <dd>{(share * 100).toFixed(0)} % of the ring,</dd>
-            <dd>{tokens.length === 1 ? `up to ${tokens[0]}` : `in ${tokens.length} ranges`}</dd>
+            <dd>{t("{percent} % of the ring,", { percent: Math.round(share * 100) })}</dd>
+            <dd>
+                {t("{count, plural, =1 {up to {token}} other {in # ranges}}", {
+                    count: tokens.length,
+                    token: String(tokens[0]),
+                })}
+            </dd>
         </div>
     {/each}
 </dl>

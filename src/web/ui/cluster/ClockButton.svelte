@@ -1,6 +1,7 @@
 <!-- Containers share the kernel's clock. A node of labstore adds an error of its own to it, and this button sets that. -->
 <script lang="ts">
     import Clock from "@lucide/svelte/icons/clock";
+    import { t } from "../../../shared/i18n/translate";
     import type { StoreNode } from "../../../sandbox/cluster-state/cluster";
     import type { FaultChange } from "../../../sandbox/network-faults/faults";
     import { getWorkbench } from "../context";
@@ -15,7 +16,9 @@
     const change: FaultChange = $derived({ kind: "skew", container: store.container, node, hours: isWrong ? 0 : 1 });
     const name = $derived(view.label(store.container));
     const title = $derived(
-        isWrong ? `The clock of ${name} is off by ${error}. Reset it` : `Put the clock of ${name} an hour ahead`,
+        isWrong
+            ? t("The clock of {name} is off by {error}. Reset it", { name, error })
+            : t("Put the clock of {name} an hour ahead", { name }),
     );
 </script>
 

@@ -1,5 +1,9 @@
 <script lang="ts">
+    import { textWithAdviceOf } from "../../../shared/errors";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
+    import Rich from "../translation/Rich.svelte";
     import CommandLine from "./CommandLine.svelte";
     import CassandraTokens from "./CassandraTokens.svelte";
     import ContainerRows from "./ContainerRows.svelte";
@@ -24,32 +28,32 @@
     });
 </script>
 
-<section class="side-pane" aria-label="Cluster">
+<section class="side-pane" aria-label={t("Cluster")}>
     <div class="side-bar">
         {#if view.projects.length > 1}
             <select
-                aria-label="Compose project"
+                aria-label={t("Compose project")}
                 value={view.project}
                 onchange={event => view.choose(event.currentTarget.value)}
             >
                 {#each view.projects as project (project)}
-                    <option value={project}>{project === NO_PROJECT ? "Other containers" : project}</option>
+                    <option value={project}>{project === NO_PROJECT ? t("Other containers") : project}</option>
                 {/each}
             </select>
         {:else}
-            <span class="project">{view.project || (view.hosts.length > 0 ? "Hosts" : "Containers")}</span>
+            <span class="project">{view.project || (view.hosts.length > 0 ? t("Hosts") : t("Containers"))}</span>
         {/if}
         <button
             class="button"
             disabled={!view.hasFaults}
             onclick={() => void view.make({ kind: "heal-all" })}
-            {@attach view.tells(() => ({ kind: "heal-all" }))}>Heal all</button
+            {@attach view.tells(() => ({ kind: "heal-all" }))}>{t("Heal all")}</button
         >
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-    <div class="side-body" tabindex="0" role="group" aria-label="Containers">
+    <div class="side-body" tabindex="0" role="group" aria-label={t("Containers")}>
         {#if view.state.problem}
-            <p class="problem" role="alert">{view.state.problem.message} {view.state.problem.advice}</p>
+            <p class="problem" role="alert">{translate(textWithAdviceOf(view.state.problem))}</p>
         {/if}
         {#if view.hosts.length > 0}<div class="part"><Hosts /></div>{/if}
         {#if view.nodes.length > 0}
@@ -74,15 +78,19 @@
         {:else if view.hosts.length === 0}
             <div class="nothing">
                 {#if view.state.faults}
-                    <h2>No containers yet</h2>
+                    <h2>{t("No containers yet")}</h2>
                     <p>
-                        Start some with <code>docker compose up -d</code>. They appear here with the links between them.
+                        <Rich
+                            text={msg(
+                                "Start some with <code>docker compose up -d</code>. They appear here with the links between them.",
+                            )}
+                        />
                     </p>
                 {:else}
                     <h2>
                         {workbench.machine.state.kind === "ready"
-                            ? "Looking for containers"
-                            : "The machine is not ready yet"}
+                            ? t("Looking for containers")
+                            : t("The machine is not ready yet")}
                     </h2>
                 {/if}
             </div>

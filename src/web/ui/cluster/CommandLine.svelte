@@ -1,6 +1,7 @@
 <script lang="ts">
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
     import ChevronUp from "@lucide/svelte/icons/chevron-up";
+    import { t } from "../../../shared/i18n/translate";
     import CopyButton from "../common/CopyButton.svelte";
     import { getWorkbench } from "../context";
 
@@ -10,20 +11,20 @@
     let whole = $state(false);
 </script>
 
-<div class="command" class:whole role="group" aria-label="Equivalent command">
+<div class="command" class:whole role="group" aria-label={t("Equivalent command")}>
     {#if text !== ""}
         <pre><code>{whole ? text : text.replaceAll("\n", "; ")}</code></pre>
         <button
             class="icon-button"
             aria-expanded={whole}
-            aria-label="The whole command"
-            title={whole ? "One line" : "The whole command"}
+            aria-label={t("The whole command")}
+            title={whole ? t("One line") : t("The whole command")}
             onclick={() => (whole = !whole)}
             >{#if whole}<ChevronDown size={15} />{:else}<ChevronUp size={15} />{/if}</button
         >
-        <CopyButton {text} label="Copy the command" />
+        <CopyButton {text} label={t("Copy the command")} />
     {:else}
-        <p>Point at a control to see its command.</p>
+        <p>{t("Point at a control to see its command.")}</p>
     {/if}
 </div>
 

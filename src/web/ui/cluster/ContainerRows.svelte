@@ -3,19 +3,22 @@
     import Pause from "@lucide/svelte/icons/pause";
     import Play from "@lucide/svelte/icons/play";
     import RotateCw from "@lucide/svelte/icons/rotate-cw";
+    import { list, msg, type Message } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import type { ContainerVerb, FaultNode } from "../../../sandbox/network-faults/faults";
     import { elapsed } from "../common/format";
     import { getWorkbench } from "../context";
     import ClockButton from "./ClockButton.svelte";
     import { isCut, isUp, linkWords } from "./links";
+    import { roleWords } from "./role-words";
 
     const view = getWorkbench().cluster;
-    const verbs: Record<ContainerVerb, [string, typeof Pause]> = {
-        pause: ["Pause", Pause],
-        unpause: ["Resume", Play],
-        kill: ["Kill", OctagonX],
-        start: ["Start", Play],
-        restart: ["Restart", RotateCw],
+    const verbs: Record<ContainerVerb, [title: Message, label: (name: string) => string, icon: typeof Pause]> = {
+        pause: [msg("Pause", undefined, "button"), name => t("Pause {name}", { name }), Pause],
+        unpause: [msg("Resume", undefined, "button"), name => t("Resume {name}", { name }), Play],
+        kill: [msg("Kill", undefined, "button"), name => t("Kill {name}", { name }), OctagonX],
+        start: [msg("Start", undefined, "button"), name => t("Start {name}", { name }), Play],
+        restart: [msg("Restart", undefined, "button"), name => t("Restart {name}", { name }), RotateCw],
     };
     const choices = ({ state }: FaultNode): ContainerVerb[] =>
         state === "running" ? ["pause", "restart", "kill"] : state === "paused" ? ["unpause", "kill"] : ["start"];
@@ -23,8 +26,8 @@
     function says(node: FaultNode): string {
         const answers = view.answers(node.name);
         if (answers === undefined) return node.state;
-        if (typeof answers === "string") return answers;
-        const since = `no response for ${elapsed(view.now - answers)}`;
+        if (typeof answers === "string") return answers === "responds" ? t("responds") : t("slow to respond");
+        const since = t("no response for {duration}", { duration: elapsed(view.now - answers) });
         return node.state === "running" ? since : `${node.state}, ${since}`;
     }
 
@@ -32,7 +35,10 @@
     function cutFrom(name: string): string {
         const own = view.links.filter(link => link.one === name || link.other === name);
         const cut = own.filter(isCut).map(link => view.label(link.one === name ? link.other : link.one));
-        return cut.length > 2 && cut.length === own.length ? "all others" : cut.join(", ");
+        if (cut.length === 0) return "";
+        return cut.length > 2 && cut.length === own.length
+            ? t("cut off from all others")
+            : t("cut off from {containers}", { containers: list(cut, "commas") });
     }
 
     /** For those who do not see the picture. */
@@ -44,32 +50,37 @@
 </script>
 
 <table>
-    <caption class="visually-hidden">Containers, their links and their controls</caption>
-    <thead class="visually-hidden"><tr><th scope="col">Container</th><th scope="col">Actions</th></tr></thead>
+    <caption class="visually-hidden">{t("Containers, their links and their controls")}</caption>
+    <thead class="visually-hidden"
+        ><tr><th scope="col">{t("Container")}</th><th scope="col">{t("Actions")}</th></tr></thead
+    >
     <tbody>
         {#each view.nodes as node (node.name)}
             {@const apart = cutFrom(node.name)}
             {@const store = view.storeIn(node.name)}
+            {@const links = linksOf(node.name)}
             {@const role = view.roleOf(node.name)}
             <tr class:down={!isUp(node)}>
                 <th scope="row"
-                    ><b>{view.label(node.name)}</b>{#if role}{" "}({role}){/if}
+                    ><b>{view.label(node.name)}</b>{#if role}{" "}({roleWords(role)}){/if}
                     <span class="says"
                         >{#if apart === ""}{says(
                                 node,
-                            )}{:else}{#if says(node) !== "responds"}{`${says(node)}, `}{/if}<span class="apart"
-                                >cut off from {apart}</span
-                            >{/if}<span class="visually-hidden">. Links: {linksOf(node.name) || "none"}</span></span
+                            )}{:else}{#if view.answers(node.name) !== "responds"}{`${says(node)}, `}{/if}<span
+                                class="apart">{apart}</span
+                            >{/if}<span class="visually-hidden"
+                            >. {links === "" ? t("Links: none") : t("Links: {links}", { links })}</span
+                        ></span
                     ></th
                 >
                 <td class="actions">
                     {#if store && node.state === "running"}<ClockButton {store} />{/if}
                     {#each choices(node) as verb (verb)}
-                        {@const [title, Icon] = verbs[verb]}
+                        {@const [title, label, Icon] = verbs[verb]}
                         <button
                             class="icon-button"
-                            aria-label="{title} {view.label(node.name)}"
-                            {title}
+                            aria-label={label(view.label(node.name))}
+                            title={translate(title)}
                             onclick={() => void view.make({ kind: verb, container: node.name })}
                             {@attach view.tells(() => ({ kind: verb, container: node.name }))}
                             ><Icon size={15} aria-hidden="true" /></button

@@ -1,8 +1,9 @@
 <script lang="ts">
+    import { t, translate } from "../../../shared/i18n/translate";
     import { copiesOf } from "../../../sandbox/cluster-state/copies";
-    import { elapsed, plural } from "../common/format";
+    import { elapsed } from "../common/format";
     import { getWorkbench } from "../context";
-    import { cellOf, groupsOf, type CopyCell } from "./copy-cells";
+    import { cellOf, groupsOf, markWords, type CopyCell } from "./copy-cells";
     import { initials } from "./short-names";
 
     /** More rows than this help nobody. */
@@ -27,7 +28,7 @@
     <button
         class="choose"
         aria-pressed={view.key === key}
-        title="Show where it is on the ring"
+        title={t("Show where it is on the ring")}
         onclick={() => view.chooseKey(key)}>{key}</button
     >
 {/snippet}
@@ -37,15 +38,21 @@
         <span class="value" title={detail}>{text}</span>
         <small>{versions}</small>
     {/if}
-    {#if mark !== ""}<small class="mark" title={detail}>{mark}</small>{/if}
+    {#if mark !== ""}<small class="mark" title={detail}>{translate(markWords[mark])}</small>{/if}
 {/snippet}
 
-<h2>Copies on each node</h2>
+<h2>{t("Copies on each node")}</h2>
 {#if keys.length === 0}
-    <p class="none">No node has a key yet.</p>
+    <p class="none">{t("No node has a key yet.")}</p>
 {:else if nodes.length > MOST_COLUMNS}
     <table>
-        <thead><tr><th scope="col">Key</th><th scope="col">Copy</th><th scope="col">Nodes</th></tr></thead>
+        <thead
+            ><tr
+                ><th scope="col">{t("Key", undefined, "in a key-value store")}</th><th scope="col"
+                    >{t("Copy", undefined, "replica of a key")}</th
+                ><th scope="col">{t("Nodes")}</th></tr
+            ></thead
+        >
         <tbody>
             {#each keys.slice(0, MOST) as one (one.key)}
                 {@const groups = groupsOf(one, nodes)}
@@ -63,11 +70,11 @@
     <table>
         <thead>
             <tr>
-                <th scope="col">Key</th>
+                <th scope="col">{t("Key", undefined, "in a key-value store")}</th>
                 {#each view.stores as { container, silent, answer } (container)}
                     <th scope="col" class:silent={silent !== undefined} title={answer.status.node}
                         >{label(answer.status.node)}{#if silent !== undefined}<small
-                                >no response for {elapsed(view.now - silent)}</small
+                                >{t("no response for {duration}", { duration: elapsed(view.now - silent) })}</small
                             >{/if}</th
                     >
                 {/each}
@@ -80,7 +87,8 @@
                     {#each view.stores as { container, silent, answer } (container)}
                         {@const cell = cellOf(one, answer.status.node, label)}
                         <td data-mark={cell?.mark} class:silent={silent !== undefined}>
-                            {#if cell}{@render words(cell)}{:else}<span class="visually-hidden">no copy</span>{/if}
+                            {#if cell}{@render words(cell)}{:else}<span class="visually-hidden">{t("no copy")}</span
+                                >{/if}
                         </td>
                     {/each}
                 </tr>
@@ -88,7 +96,9 @@
         </tbody>
     </table>
 {/if}
-{#if keys.length > MOST}<p class="none">And {plural(keys.length - MOST, "more key")}.</p>{/if}
+{#if keys.length > MOST}<p class="none">
+        {t("And {count, plural, one {# more key} other {# more keys}}.", { count: keys.length - MOST })}
+    </p>{/if}
 
 <style>
     table {

@@ -1,16 +1,22 @@
 <script lang="ts">
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import type { Tool } from "./cluster-view.svelte";
 
     const { cluster: view, machine } = getWorkbench();
     const lacksNetem = $derived(machine.sandbox.offer?.features.includes("netem") === false);
-    const tools: [Tool, string][] = [
-        ["cut", "cuts it"],
-        ["slow", "delays it by 500 ms"],
-        ["lose", "loses 30 %"],
+    const tools: [Tool, Message][] = [
+        ["cut", msg("cuts it", undefined, "after: Clicking a link")],
+        ["slow", msg("delays it by 500 ms", undefined, "after: Clicking a link")],
+        ["lose", msg("loses 30 %", undefined, "after: Clicking a link")],
     ];
     const names = (group: readonly string[]) => group.map(view.label).join(", ");
-    const doing: Record<Tool, string> = { cut: "Cut", slow: "Slow down", lose: "Drop packets on" };
+    const doing: Record<Tool, (sides: string) => string> = {
+        cut: sides => t("Cut {sides}", { sides }),
+        slow: sides => t("Slow down {sides}", { sides }),
+        lose: sides => t("Drop packets on {sides}", { sides }),
+    };
 
     // a restarted sandbox may be on another node
     $effect(() => {
@@ -19,7 +25,7 @@
 </script>
 
 <fieldset>
-    <legend>Clicking a link</legend>
+    <legend>{t("Clicking a link")}</legend>
     {#each tools as [tool, words] (tool)}
         <label
             ><input
@@ -29,12 +35,14 @@
                 value={tool}
                 disabled={lacksNetem && tool !== "cut"}
                 bind:group={view.tool}
-            />{words}</label
+            />{translate(words)}</label
         >
     {/each}
 </fieldset>
 {#if lacksNetem}
-    <p class="off">Delay and loss are off, because the server's kernel lacks netem. They work in this tab's machine.</p>
+    <p class="off">
+        {t("Delay and loss are off, because the server's kernel lacks netem. They work in this tab's machine.")}
+    </p>
 {/if}
 <div class="groups">
     {#if view.groups}
@@ -42,15 +50,16 @@
         <button
             class="button"
             onclick={() => void view.make(view.fault(one, other))}
-            {@attach view.tells(() => view.fault(one, other))}>{doing[view.tool]} {names(one)} | {names(other)}</button
+            {@attach view.tells(() => view.fault(one, other))}
+            >{doing[view.tool](`${names(one)} | ${names(other)}`)}</button
         >
         <button
             class="button"
             onclick={() => void view.make({ kind: "heal", one, other })}
-            {@attach view.tells(() => ({ kind: "heal", one, other }))}>Heal</button
+            {@attach view.tells(() => ({ kind: "heal", one, other }))}>{t("Heal")}</button
         >
     {:else}
-        <p>Click a fault to heal it. To split the cluster, click the containers of one side.</p>
+        <p>{t("Click a fault to heal it. To split the cluster, click the containers of one side.")}</p>
     {/if}
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import type { LinkFault } from "../../../sandbox/network-faults/faults";
     import { getWorkbench } from "../context";
     import { isFaulty, isUp, linkWords, type Link } from "./links";
@@ -18,8 +19,8 @@
     function stateWords(name: string): string {
         const { state, addresses } = node(name);
         if (state !== "running") return state;
-        if (Object.keys(addresses).length === 0) return "no network";
-        return typeof view.answers(name) === "number" ? "no response" : "";
+        if (Object.keys(addresses).length === 0) return t("no network");
+        return typeof view.answers(name) === "number" ? t("no response") : "";
     }
 
     /** The half of the line at the receiver's end shows what happens to what it receives. */
@@ -34,7 +35,10 @@
         if (unplugged || toOne?.cut || toOther?.cut) return "×";
         const delay = Math.max(toOne?.delay ?? 0, toOther?.delay ?? 0);
         const loss = Math.max(toOne?.loss ?? 0, toOther?.loss ?? 0);
-        return [...(delay > 0 ? [`${delay} ms`] : []), ...(loss > 0 ? [`−${Math.round(loss * 100)} %`] : [])].join(" ");
+        return [
+            ...(delay > 0 ? [t("{milliseconds} ms", { milliseconds: delay })] : []),
+            ...(loss > 0 ? [`−${Math.round(loss * 100)} %`] : []),
+        ].join(" ");
     }
 
     function onKey(event: KeyboardEvent, act: () => void) {
@@ -43,12 +47,24 @@
         act();
     }
     const clickLink = (link: Link) => void view.make(view.clickOf(link));
+
+    function labelOf(link: Link): string {
+        const action = isFaulty(link)
+            ? t("Heal")
+            : { cut: t("Cut", undefined, "a network link"), slow: t("Slow down"), lose: t("Lose packets") }[view.tool];
+        return t("{one} and {other}: {state}. {action}", {
+            one: view.label(link.one),
+            other: view.label(link.other),
+            state: linkWords(link, view.label),
+            action,
+        });
+    }
 </script>
 
 <svg
     viewBox="0 0 {WIDTH} {map.height}"
     role="group"
-    aria-label="Containers and the links between them. Arrow keys move, Enter changes."
+    aria-label={t("Containers and the links between them. Arrow keys move, Enter changes.")}
     aria-busy={view.busy}
     {@attach arrows}
 >
@@ -60,11 +76,7 @@
             class="link"
             role="button"
             tabindex="-1"
-            aria-label="{view.label(link.one)} and {view.label(link.other)}: {linkWords(link, view.label)}. {isFaulty(
-                link,
-            )
-                ? 'Heal'
-                : { cut: 'Cut', slow: 'Slow down', lose: 'Lose packets' }[view.tool]}"
+            aria-label={labelOf(link)}
             onclick={() => clickLink(link)}
             onkeydown={event => onKey(event, () => clickLink(link))}
             {@attach view.tells(() => view.clickOf(link))}

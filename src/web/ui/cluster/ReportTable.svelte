@@ -2,14 +2,14 @@
     import type { Snippet } from "svelte";
 
     /** `source`: the servers that report it. `children`: the rows. */
-    const { source, columns, children }: { source: string; columns: string[]; children: Snippet } = $props();
+    const { caption, columns, children }: { caption: string; columns: string[]; children: Snippet } = $props();
 </script>
 
 <table>
-    <caption>According to {source}</caption>
+    <caption>{caption}</caption>
     <thead
         ><tr
-            >{#each columns as column (column)}<th scope="col">{column}</th>{/each}</tr
+            >{#each columns as column, index (index)}<th scope="col">{column}</th>{/each}</tr
         ></thead
     >
     <tbody>{@render children()}</tbody>

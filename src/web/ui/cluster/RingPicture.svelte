@@ -1,6 +1,9 @@
 <script lang="ts">
+    import { list, msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import { percent } from "../common/format";
     import { getWorkbench } from "../context";
+    import Rich from "../translation/Rich.svelte";
     import { arc, onCircle, WIDTH } from "./places";
     import { ringNames } from "./ring-names";
     import { shortened } from "./short-names";
@@ -54,7 +57,7 @@
 </script>
 
 {#if ring}
-    <h2>{ring.placement === "ring" ? "Ring" : "Placement"}</h2>
+    <h2>{ring.placement === "ring" ? t("Ring") : t("Placement")}</h2>
     {#if ring.placement === "ring"}
         <svg viewBox="0 0 {WIDTH} {HEIGHT}" aria-hidden="true">
             <circle class="ring" cx={centre.x} cy={centre.y} r={RADIUS} />
@@ -92,29 +95,40 @@
             {/each}
             {#if key}
                 <text class="chosen" x={centre.x} y={centre.y - 4}>{shortened(key.key, 18)}</text>
-                <text class="hash" x={centre.x} y={centre.y + 14}>hash {key.hash} of {ring.size}</text>
+                <text class="hash" x={centre.x} y={centre.y + 14}
+                    >{t("hash {hash} of {size}", { hash: key.hash, size: ring.size })}</text
+                >
             {/if}
         </svg>
     {/if}
     {#if key}
         <p>
             {#if ring.placement === "ring"}
-                <b>{key.key}</b> has the hash {key.hash}. Clockwise from there, the first
-                {key.nodes.length === 1 ? "node is" : `${key.nodes.length} nodes are`}
-                <b>{key.nodes.join(", ")}</b>: {key.nodes.length === 1 ? "it keeps" : "they keep"} the key.
+                <Rich
+                    text={msg(
+                        "<b>{key}</b> has the hash {hash}. {count, plural, one {Clockwise from there, the first node is <b>{nodes}</b>: it keeps the key.} other {Clockwise from there, the first # nodes are <b>{nodes}</b>: they keep the key.}}",
+                        { key: key.key, hash: key.hash, count: key.nodes.length, nodes: list(key.nodes, "commas") },
+                    )}
+                />
             {:else}
-                <b>{key.key}</b> has the hash {key.hash}. The remainder by {ring.nodes.length} leads to
-                <b>{key.nodes.join(", ")}</b>.
+                <Rich
+                    text={msg("<b>{key}</b> has the hash {hash}. The remainder by {count} leads to <b>{nodes}</b>.", {
+                        key: key.key,
+                        hash: key.hash,
+                        count: ring.nodes.length,
+                        nodes: list(key.nodes, "commas"),
+                    })}
+                />
             {/if}
         </p>
     {/if}
     <table>
-        <caption class="visually-hidden">Nodes on the ring</caption>
+        <caption class="visually-hidden">{t("Nodes on the ring")}</caption>
         <thead
             ><tr
-                ><th scope="col">Node</th><th scope="col">Positions</th><th scope="col">Share</th><th scope="col"
-                    >Keys</th
-                ></tr
+                ><th scope="col">{t("Node")}</th><th scope="col">{t("Positions")}</th><th scope="col"
+                    >{t("Share", undefined, "proportion")}</th
+                ><th scope="col">{t("Keys", undefined, "in a key-value store")}</th></tr
             ></thead
         >
         <tbody>
@@ -124,7 +138,7 @@
                         >{#if ring.placement === "ring"}<button
                                 class="choose"
                                 aria-pressed={owner === node}
-                                title="Show its parts of the ring"
+                                title={t("Show its parts of the ring")}
                                 onclick={() => (owner = owner === node ? undefined : node)}>{node}</button
                             >{:else}{node}{/if}</th
                     >

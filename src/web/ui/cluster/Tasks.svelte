@@ -1,30 +1,49 @@
 <script lang="ts">
+    import { list } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import type { JobStatus } from "../../../sandbox/cluster-state/labmr";
     import { getWorkbench } from "../context";
 
     const view = getWorkbench().cluster;
     const stages = ["map", "reduce"] as const;
-    const outcomes: Record<string, string> = {
-        running: "works on it",
-        won: "did it",
-        late: "was too late",
-        lost: "was lost",
-        failed: "failed",
-        gone: "did it, but its result was lost",
+    const outcomes: Record<string, (worker: string) => string> = {
+        running: worker => t("{worker} works on it", { worker }),
+        won: worker => t("{worker} did it", { worker }),
+        late: worker => t("{worker} was too late", { worker }),
+        lost: worker => t("{worker} was lost", { worker }),
+        failed: worker => t("{worker} failed", { worker }),
+        gone: worker => t("{worker} did it, but its result was lost", { worker }),
     };
     const done = (job: NonNullable<JobStatus["job"]>, stage: string) => {
         const tasks = job.tasks.filter(task => task.stage === stage);
-        return `${tasks.filter(({ state }) => state === "done").length} of ${tasks.length} done`;
+        return t("{done} of {total} done", {
+            done: tasks.filter(({ state }) => state === "done").length,
+            total: tasks.length,
+        });
     };
 </script>
 
 {#each view.masters as { container, silent, answer: { job, workers } } (container)}
-    <h2>{job ? `Job ${job.id}: ${job.state}` : "No job yet"}</h2>
+    <h2>
+        {job
+            ? t("{state, select, running {Job {id}: running} done {Job {id}: done} other {Job {id}: failed}}", {
+                  id: job.id,
+                  state: job.state,
+              })
+            : t("No job yet")}
+    </h2>
     {#if silent !== undefined}<p class="bad">
-            {view.label(container)} does not respond. This is its last response.
+            {t("{container} does not respond. This is its last response.", { container: view.label(container) })}
         </p>{/if}
     {#if workers.some(({ lost }) => lost)}
-        <p class="bad">Lost: {workers.flatMap(({ name, lost }) => (lost ? [name] : [])).join(", ")}</p>
+        <p class="bad">
+            {t("Lost: {workers}", {
+                workers: list(
+                    workers.flatMap(({ name, lost }) => (lost ? [name] : [])),
+                    "commas",
+                ),
+            })}
+        </p>
     {/if}
     {#if job}
         {#each stages as stage (stage)}
@@ -36,8 +55,8 @@
                         {input}
                         <small
                             >{attempts
-                                .map(({ worker, outcome }) => `${worker} ${outcomes[outcome] ?? outcome}`)
-                                .join("; ") || "waits"}</small
+                                .map(({ worker, outcome }) => outcomes[outcome]?.(worker) ?? `${worker} ${outcome}`)
+                                .join("; ") || t("waits", undefined, "state of a task")}</small
                         >
                     </li>
                 {/each}

@@ -1,6 +1,9 @@
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import { timelineOf } from "../../../sandbox/cluster-state/timeline";
     import { getWorkbench } from "../context";
+    import Rich from "../translation/Rich.svelte";
     import { eventDetail, eventTitle, knewWords } from "./event-words";
     import { initials } from "./short-names";
 
@@ -18,16 +21,20 @@
 </script>
 
 <div class="head">
-    <h2>What each node did, newest first</h2>
+    <h2>{t("What each node did, newest first")}</h2>
     {#if view.key !== undefined}
-        <label><input type="checkbox" bind:checked={onlyKey} />Only {view.key}</label>
+        <label><input type="checkbox" bind:checked={onlyKey} />{t("Only {key}", { key: view.key })}</label>
     {/if}
 </div>
 {#if moments.length === 0}
-    <p class="none">Nothing has been written or read yet.</p>
+    <p class="none">{t("Nothing has been written or read yet.")}</p>
 {:else}
     <p class="none">
-        {names[0]}:3 is the third write of {names[0]}. <i>Knew</i> says which writes a node had seen before.
+        <Rich
+            text={msg("{node}:3 is the third write of {node}. <i>Knew</i> says which writes a node had seen before.", {
+                node: names[0] ?? "",
+            })}>{#snippet i(text)}<i>{text}</i>{/snippet}</Rich
+        >
     </p>
     <div class="diagram" style:--lanes="{names.length * LANE}px" style:--row="{ROW}px">
         <div class="names" aria-hidden="true">
@@ -64,8 +71,10 @@
             {/each}
         </svg>
         <table>
-            <caption class="visually-hidden">Reads, writes and copies, newest first</caption>
-            <thead class="visually-hidden"><tr><th scope="col">Node</th><th scope="col">Event</th></tr></thead>
+            <caption class="visually-hidden">{t("Reads, writes and copies, newest first")}</caption>
+            <thead class="visually-hidden"
+                ><tr><th scope="col">{t("Node")}</th><th scope="col">{t("Event")}</th></tr></thead
+            >
             <tbody>
                 {#each moments as { event } (`${event.node} ${event.number}`)}
                     {@const detail = [eventDetail(event), knewWords(event)].filter(part => part !== "").join(" · ")}

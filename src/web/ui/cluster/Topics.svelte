@@ -1,4 +1,6 @@
 <script lang="ts">
+    import { list } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import { topicsOf } from "../../../sandbox/cluster-state/labmq";
     import { getWorkbench } from "../context";
 
@@ -9,18 +11,17 @@
         view.brokers.some(({ silent, answer }) => answer.broker === name && silent !== undefined);
 </script>
 
-<h2>Topics</h2>
+<h2>{t("Topics")}</h2>
 {#if seen.partitions.length === 0}
-    <p>No broker reports any topics.</p>
+    <p>{t("No broker reports any topics.")}</p>
 {:else}
     <table>
-        <caption class="visually-hidden">Partitions: who leads them, who has copied them, and how far</caption>
+        <caption class="visually-hidden">{t("Partitions: who leads them, who has copied them, and how far")}</caption>
         <thead
             ><tr
-                ><th scope="col">Partition</th><th scope="col">Leader</th><th scope="col">In sync</th><th
-                    scope="col"
-                    class="number">Messages</th
-                ></tr
+                ><th scope="col">{t("Partition", undefined, "of a topic")}</th><th scope="col">{t("Leader")}</th><th
+                    scope="col">{t("In sync")}</th
+                ><th scope="col" class="number">{t("Messages")}</th></tr
             ></thead
         >
         <tbody>
@@ -29,16 +30,18 @@
                 <tr>
                     <th scope="row">{one.topic} {one.partition}</th>
                     <td class:bad={one.leader === "" || isSilent(one.leader)}
-                        >{one.leader || "none"}{isSilent(one.leader) ? ", no response" : ""}</td
+                        >{isSilent(one.leader)
+                            ? t("{broker}, no response", { broker: one.leader })
+                            : one.leader || t("none", undefined, "no leader")}</td
                     >
                     <td
                         >{one.in_sync.join(", ")}{#if missing.length > 0}<small class="bad"
-                                >not {missing.join(", ")}</small
+                                >{t("not {brokers}", { brokers: list(missing, "commas") }, "not in sync")}</small
                             >{/if}</td
                     >
                     <td class="number"
                         >{one.confirmed - one.start}{#if one.end > one.confirmed}<small
-                                >{one.end - one.confirmed} not confirmed</small
+                                >{t("{count} not confirmed", { count: one.end - one.confirmed })}</small
                             >{/if}</td
                     >
                 </tr>
@@ -48,18 +51,20 @@
 {/if}
 {#each seen.groups as group (`${group.name} ${group.topic}`)}
     <table>
-        <caption>Consumer group {group.name}, topic {group.topic}</caption>
+        <caption>{t("Consumer group {group}, topic {topic}", { group: group.name, topic: group.topic })}</caption>
         <thead
             ><tr
-                ><th scope="col">Partition</th><th scope="col">Consumer</th><th scope="col" class="number">Offset</th
-                ><th scope="col" class="number">Lag</th></tr
+                ><th scope="col">{t("Partition", undefined, "of a topic")}</th><th scope="col">{t("Consumer")}</th><th
+                    scope="col"
+                    class="number">{t("Offset")}</th
+                ><th scope="col" class="number">{t("Lag")}</th></tr
             ></thead
         >
         <tbody>
             {#each group.partitions as { partition, member, offset, lag } (partition)}
                 <tr>
                     <th scope="row">{partition}</th>
-                    <td>{member || "nobody"}</td>
+                    <td>{member || t("nobody")}</td>
                     <td class="number">{offset}</td>
                     <td class="number" class:behind={lag > 0}>{lag}</td>
                 </tr>

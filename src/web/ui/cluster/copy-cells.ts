@@ -1,4 +1,6 @@
 /** What the panel says about a key on a node. */
+import { list, msg, type Message } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import type { CopyOnNode, KeyCopies } from "../../../sandbox/cluster-state/copies";
 import type { Version } from "../../../sandbox/cluster-state/labstore";
 
@@ -12,10 +14,20 @@ export interface CopyCell {
     detail: string;
 }
 
+export const markWords: Record<Exclude<CopyCell["mark"], "">, Message> = {
+    old: msg("old", undefined, "replica of a key"),
+    "maybe old": msg("maybe old", undefined, "replica of a key"),
+    conflict: msg("conflict"),
+    "kept for another": msg("kept for another", undefined, "replica of a key"),
+    missing: msg("missing", undefined, "replica of a key"),
+    unknown: msg("unknown", undefined, "replica of a key"),
+};
+
 /** Characters. Of longer texts the end is shown: copies differ there, where lines are added. */
 const LONGEST = 200;
 
-const valueOf = ({ deleted, value }: Version): string => (deleted ? "deleted" : value || "(empty)");
+const valueOf = ({ deleted, value }: Version): string =>
+    deleted ? t("deleted", undefined, "value of a key") : value || t("(empty)");
 const ending = (text: string): string => (text.length > LONGEST ? `…${text.slice(-LONGEST)}` : text);
 
 function markOf({ old, conflict, guest, current }: CopyOnNode): CopyCell["mark"] {
@@ -27,7 +39,12 @@ function markOf({ old, conflict, guest, current }: CopyOnNode): CopyCell["mark"]
 function detailOf(version: Version): string {
     const { writer, count, saw } = version;
     const known = Object.entries(saw).map(([node, number]) => `${node}:${number}`);
-    return `${valueOf(version)}\n${writer}:${count}, written ${known.length > 0 ? `knowing ${known.join(", ")}` : "as the first"}`;
+    const write = `${writer}:${count}`;
+    const origin =
+        known.length > 0
+            ? t("{write}, written knowing {writes}", { write, writes: list(known, "commas") })
+            : t("{write}, written as the first", { write });
+    return `${valueOf(version)}\n${origin}`;
 }
 
 /** undefined if the node neither has the key nor should have it. `label` shortens nodes' names. */
@@ -45,12 +62,13 @@ export function cellOf(
             detail: copy.versions.map(detailOf).join("\n"),
         };
     const none = { text: "", versions: "" };
-    if (missing.includes(node)) return { ...none, mark: "missing", detail: `${node} should have this key.` };
+    if (missing.includes(node))
+        return { ...none, mark: "missing", detail: t("{node} should have this key.", { node }) };
     if (unknown.includes(node))
         return {
             ...none,
             mark: "unknown",
-            detail: `${node} has not responded yet, so it may or may not have this key.`,
+            detail: t("{node} has not responded yet, so it may or may not have this key.", { node }),
         };
     return undefined;
 }

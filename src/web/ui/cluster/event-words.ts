@@ -1,26 +1,29 @@
 /** The words for what a node of labstore recorded. */
+import { list } from "../../../shared/i18n/message";
+import { t } from "../../../shared/i18n/translate";
 import type { StoreEvent } from "../../../sandbox/cluster-state/labstore";
 
 export function eventTitle({ kind, key, value, outcome, from, to, versions }: StoreEvent): string {
     switch (kind) {
         case "put":
-            return `write ${key} = ${value}`;
+            return t("write {key} = {value}", { key, value });
         case "delete":
-            return `delete ${key}`;
+            return t("delete {key}", { key });
         case "get":
-            return outcome !== "done" ? `read ${key}` : `read ${key}: ${versions.length === 0 ? "nothing" : value}`;
+            if (outcome !== "done") return t("read {key}", { key });
+            return versions.length === 0 ? t("read {key}: nothing", { key }) : t("read {key}: {value}", { key, value });
         case "receive":
-            return `${key} arrives from ${from}`;
+            return t("{key} arrives from {node}", { key, node: from });
         case "owe":
-            return `keeps ${key} for ${to}`;
+            return t("keeps {key} for {node}", { key, node: to });
         case "hand-off":
-            return `hands ${key} over to ${to}`;
+            return t("hands {key} over to {node}", { key, node: to });
         case "lost":
-            return `${to} stopped answering`;
+            return t("{node} stopped answering", { node: to });
         case "back":
-            return `${to} responds again`;
+            return t("{node} responds again", { node: to });
         case "ring":
-            return "nodes joined or left";
+            return t("nodes joined or left");
         default:
             return kind;
     }
@@ -31,9 +34,26 @@ export function eventDetail({ kind, outcome, answered, missing, versions }: Stor
     const isOperation = kind === "put" || kind === "get" || kind === "delete";
     return [
         versions.join(" "),
-        ...(isOperation && outcome !== "done" ? [outcome === "refused" ? "refused" : "outcome unknown"] : []),
-        ...(isOperation && answered.length > 0 ? [`${answered.join(", ")} responded`] : []),
-        ...(missing.length > 0 ? [`${missing.join(", ")} did not`] : []),
+        ...(isOperation && outcome !== "done"
+            ? [outcome === "refused" ? t("refused", undefined, "a read or write") : t("outcome unknown")]
+            : []),
+        ...(isOperation && answered.length > 0
+            ? [
+                  t("{count, plural, other {{nodes} responded}}", {
+                      count: answered.length,
+                      nodes: list(answered, "commas"),
+                  }),
+              ]
+            : []),
+        ...(missing.length > 0
+            ? [
+                  t(
+                      "{count, plural, other {{nodes} did not}}",
+                      { count: missing.length, nodes: list(missing, "commas") },
+                      "did not respond",
+                  ),
+              ]
+            : []),
     ]
         .filter(part => part !== "")
         .join(" · ");
@@ -43,5 +63,5 @@ export function eventDetail({ kind, outcome, answered, missing, versions }: Stor
 export function knewWords({ kind, key, knew }: StoreEvent): string {
     if (key === "" || kind === "owe" || kind === "hand-off") return "";
     const known = Object.entries(knew).map(([node, count]) => `${node}:${count}`);
-    return known.length === 0 ? "knew nothing" : `knew ${known.join(" ")}`;
+    return known.length === 0 ? t("knew nothing") : t("knew {writes}", { writes: known.join(" ") });
 }

@@ -1,4 +1,5 @@
 /** The links of a cluster as a picture shows them. */
+import { t } from "../../../shared/i18n/translate";
 import type { FaultNode, FaultState, LinkFault } from "../../../sandbox/network-faults/faults";
 
 export interface Link {
@@ -47,22 +48,26 @@ export const isCut = ({ toOne, toOther, unplugged }: Link): boolean =>
 
 /** "cut", "500 ms late", "loses 30 %". */
 export function faultWords({ cut, delay, loss }: Pick<LinkFault, "cut" | "delay" | "loss">): string {
-    if (cut) return "cut";
+    if (cut) return t("cut", undefined, "state of a network link");
     return [
-        ...(delay > 0 ? [`${delay} ms late`] : []),
-        ...(loss > 0 ? [`loses ${Math.round(loss * 100)} %`] : []),
+        ...(delay > 0 ? [t("{milliseconds} ms late", { milliseconds: delay })] : []),
+        ...(loss > 0 ? [t("loses {percent} %", { percent: Math.round(loss * 100) })] : []),
     ].join(", ");
 }
 
 /** What happens between the two, as a sentence's end: "open", "cut", "cut from a to b". */
 export function linkWords({ one, other, toOne, toOther, unplugged }: Link, label: (name: string) => string): string {
-    if (unplugged) return "no network";
+    if (unplugged) return t("no network");
     const there = toOther ? faultWords(toOther) : "";
     const back = toOne ? faultWords(toOne) : "";
-    if (there === back) return there || "open";
+    if (there === back) return there || t("open", undefined, "state of a connection");
     return [
-        ...(there ? [`${there} from ${label(one)} to ${label(other)}`] : []),
-        ...(back ? [`${back} from ${label(other)} to ${label(one)}`] : []),
+        ...(there
+            ? [t("{fault} from {sender} to {receiver}", { fault: there, sender: label(one), receiver: label(other) })]
+            : []),
+        ...(back
+            ? [t("{fault} from {sender} to {receiver}", { fault: back, sender: label(other), receiver: label(one) })]
+            : []),
     ].join("; ");
 }
 

@@ -1,6 +1,9 @@
 <script lang="ts">
+    import { list } from "../../../../shared/i18n/message";
+    import { t } from "../../../../shared/i18n/translate";
     import type { FaultNode } from "../../../../sandbox/network-faults/faults";
     import { getWorkbench } from "../../context";
+    import { roleWords } from "../role-words";
     import TaskList from "./TaskList.svelte";
     import { controlsOf, cutFrom } from "./host-controls";
 
@@ -9,9 +12,12 @@
     const name = $derived(container.name);
     const host = $derived(view.state.swarm?.hosts.find(one => one.name === name));
     const fault = $derived.by(() => {
-        if (container.state !== "running") return container.state === "paused" ? "Paused" : "Unplugged";
+        if (container.state !== "running")
+            return container.state === "paused"
+                ? t("Paused", undefined, "state of a host")
+                : t("Unplugged", undefined, "state of a host");
         const cut = cutFrom(name, view.hostLinks);
-        return cut.length > 0 ? `Cut off from ${cut.join(" and ")}` : undefined;
+        return cut.length > 0 ? t("Cut off from {hosts}", { hosts: list(cut) }) : undefined;
     });
 </script>
 
@@ -20,22 +26,23 @@
         <h2>{name}</h2>
         {#if host?.role}
             <span class="role" class:leader={host.role === "leader"}
-                >{host.role === "none" ? "in no swarm" : host.role}</span
+                >{host.role === "none" ? t("in no swarm") : roleWords(host.role)}</span
             >
         {/if}
         {#if fault}<span class="fault">{fault}</span>{/if}
     </div>
     {#if host?.node}
         {@const { state, availability, unreachable } = host.node}
+        {@const report = list([state, availability, ...(unreachable ? ["unreachable"] : [])], "commas")}
         <p>
-            {view.state.swarm?.problem ? "Last report" : "The swarm reports"}: {state}, {availability}{unreachable
-                ? ", unreachable"
-                : ""}
+            {view.state.swarm?.problem
+                ? t("Last report: {report}", { report })
+                : t("The swarm reports: {report}", { report })}
         </p>
         {#if host.tasks.length > 0}
-            <TaskList tasks={host.tasks} label="Tasks on {name}" />
+            <TaskList tasks={host.tasks} label={t("Tasks on {host}", { host: name })} />
         {:else}
-            <p>No tasks</p>
+            <p>{t("No tasks")}</p>
         {/if}
     {/if}
     <div class="controls">
@@ -43,7 +50,7 @@
         {#each controlsOf(container, view.hostLinks) as control, index (index)}
             <button
                 class="button"
-                aria-label="{control.title} {name}"
+                aria-label={control.label}
                 onclick={() => void view.make(control.change)}
                 {@attach view.tells(() => control.change)}>{control.title}</button
             >

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import { getWorkbench } from "../../context";
     import HostCard from "./HostCard.svelte";
     import TaskList from "./TaskList.svelte";
@@ -13,10 +14,10 @@
         {#each view.hosts as container (container.name)}<HostCard {container} />{/each}
     </div>
     {#if swarm && swarm.unplaced.length > 0}
-        <h2>Tasks without a node</h2>
-        <TaskList tasks={swarm.unplaced} label="Tasks without a node" />
+        <h2>{t("Tasks without a node")}</h2>
+        <TaskList tasks={swarm.unplaced} label={t("Tasks without a node")} />
     {/if}
-    <p class="note">The buttons run their commands on the VM, not on a host.</p>
+    <p class="note">{t("The buttons run their commands on the VM, not on a host.")}</p>
     <div class="status" role="status">
         {#if swarm?.problem}<p class="warning">{problemWords(swarm.problem)}</p>{/if}
     </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import type { Task } from "../../../../sandbox/cluster-state/swarm/swarm";
 
     const { tasks, label }: { tasks: readonly Task[]; label: string } = $props();
@@ -9,7 +10,7 @@
         <li>
             <code>{name}</code>
             <span class="state" class:running={state === "running" && !unwanted}
-                >{unwanted ? `${state}, marked for shutdown` : state}</span
+                >{unwanted ? t("{state}, marked for shutdown", { state }) : state}</span
             >
             {#if error}<span class="error">{error}</span>{/if}
         </li>
