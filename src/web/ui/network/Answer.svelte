@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import { whoWordsFor, type Who } from "./words";
 
@@ -16,7 +17,7 @@
 </script>
 
 <span class="answer {who}" class:below
-    >{text ?? whoWords[who].short}{#if who === "refused" && status !== undefined}{" "}{status}{/if}</span
+    >{text ?? translate(whoWords[who].short)}{#if who === "refused" && status !== undefined}{" "}{status}{/if}</span
 >
 
 <style>
@@ -24,7 +25,6 @@
         font-size: var(--text-xs);
         font-weight: 400;
         font-variant-numeric: tabular-nums;
-        white-space: nowrap;
         color: var(--ink-2);
     }
     .answer::before {

@@ -1,5 +1,6 @@
 <script lang="ts">
-    import { standInWords } from "../../../shared/domain/missing-image";
+    import { missingText, standInWords } from "../../../shared/domain/missing-image";
+    import { locale, t, translate } from "../../../shared/i18n/translate";
     import type { Exchange } from "../../../sandbox/internet/traffic";
     import { lasting, size } from "../common/format";
     import OpenableRow from "../common/OpenableRow.svelte";
@@ -23,10 +24,14 @@
     let { title, detail, exchange, expected, step = false, missing = false }: Props = $props();
     const view = getWorkbench().network;
     const who = $derived(whoOf(exchange));
-    const answer = $derived(missing ? { who: "bundle" as const, text: "Not there" } : { who, status: exchange.status });
+    const answer = $derived(
+        missing ? { who: "bundle" as const, text: t("Not there") } : { who, status: exchange.status },
+    );
+    const reason = $derived(exchange.problem ?? (exchange.missing && missingText(exchange.missing)));
     const bytes = $derived(Math.max(exchange.bytesDown, exchange.bytesUp));
     const share = $derived(expected && exchange.end === "open" ? Math.min(1, bytes / expected) : undefined);
     const duration = $derived((exchange.ended ?? Math.max(view.now, exchange.began)) - exchange.began);
+    const began = $derived(new Date(exchange.began).toLocaleTimeString(locale()));
 </script>
 
 <OpenableRow
@@ -48,30 +53,35 @@
             {#if share !== undefined}<progress
                     value={share}
                     max="1"
-                    aria-label="{title}, {size(bytes)} of {size(expected!)}"
+                    aria-label={t("{title}, {done} of {total}", { title, done: size(bytes), total: size(expected!) })}
                 ></progress>{:else}{bytes > 0 ? size(bytes) : "–"}{/if}
         </td>
         <td class="time">{exchange.end === "open" ? "…" : lasting(duration)}</td>
     {/snippet}
     {#snippet details()}
         <dl>
-            <dt>Request</dt>
+            <dt>{t("Request")}</dt>
             <dd class="mono">{exchange.method} {exchange.url}</dd>
-            {#if exchange.online}<dt>Left the page</dt>
+            {#if exchange.online}<dt>{t("Left the page")}</dt>
                 <dd class="mono">{exchange.online}</dd>{/if}
-            <dt>Response</dt>
-            <dd>{exchange.status === undefined ? "" : `${exchange.status}. `}{whoWords[who].long}</dd>
-            {#if exchange.problem ?? exchange.missing}<dt>Reason</dt>
-                <dd>{exchange.problem ?? exchange.missing?.words}</dd>{/if}
-            {#if exchange.standIn}<dt>Stand-in</dt>
+            <dt>{t("Response")}</dt>
+            <dd>{exchange.status === undefined ? "" : `${exchange.status}. `}{translate(whoWords[who].long)}</dd>
+            {#if reason}<dt>{t("Reason")}</dt>
+                <dd>{translate(reason)}</dd>{/if}
+            {#if exchange.standIn}<dt>{t("Stand-in")}</dt>
                 <dd>{standInWords(exchange.standIn)}</dd>{/if}
-            <dt>Bytes</dt>
-            <dd>{size(exchange.bytesUp)} from the machine, {size(exchange.bytesDown)} to it</dd>
-            <dt>Time</dt>
+            <dt>{t("Bytes")}</dt>
             <dd>
-                {new Date(exchange.began).toLocaleTimeString()}, {exchange.end === "open"
-                    ? "in progress"
-                    : `took ${lasting(duration)}`}
+                {t("{sent} from the machine, {received} to it", {
+                    sent: size(exchange.bytesUp),
+                    received: size(exchange.bytesDown),
+                })}
+            </dd>
+            <dt>{t("Time")}</dt>
+            <dd>
+                {exchange.end === "open"
+                    ? t("{time}, in progress", { time: began })
+                    : t("{time}, took {duration}", { time: began, duration: lasting(duration) })}
             </dd>
         </dl>
     {/snippet}

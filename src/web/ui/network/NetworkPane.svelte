@@ -1,6 +1,9 @@
 <script lang="ts">
     import ListX from "@lucide/svelte/icons/list-x";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
+    import Rich from "../translation/Rich.svelte";
     import ExchangeRow from "./ExchangeRow.svelte";
     import MirrorSwitch from "./MirrorSwitch.svelte";
     import OnlineSwitch from "./OnlineSwitch.svelte";
@@ -21,11 +24,11 @@
     });
 </script>
 
-<section class="side-pane" aria-label="Network">
-    <div class="side-bar" role="search" aria-label="Requests">
+<section class="side-pane" aria-label={t("Network")}>
+    <div class="side-bar" role="search" aria-label={t("Requests")}>
         <input
-            aria-label="Filter by address"
-            placeholder="Filter"
+            aria-label={t("Filter by address")}
+            placeholder={t("Filter")}
             bind:value={view.words}
             spellcheck="false"
             autocomplete="off"
@@ -35,33 +38,33 @@
             }}
         />
         <select
-            aria-label="Served by"
+            aria-label={t("Served by")}
             value={view.who}
             onchange={event => (view.who = event.currentTarget.value as Who | "all")}
         >
-            <option value="all">All</option>
-            {#each choices as who (who)}<option value={who}>{whoWords[who].short}</option>{/each}
+            <option value="all">{t("All")}</option>
+            {#each choices as who (who)}<option value={who}>{translate(whoWords[who].short)}</option>{/each}
         </select>
         <button
             class="icon-button"
-            aria-label="Clear the list"
-            title="Clear"
+            aria-label={t("Clear the list")}
+            title={t("Clear")}
             disabled={view.count === 0}
             onclick={() => view.clear()}><ListX size={16} /></button
         >
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-    <div class="side-body" tabindex="0" role="group" aria-label="Network requests">
+    <div class="side-body" tabindex="0" role="group" aria-label={t("Network requests")}>
         {#if view.entries.length > 0}
             <table>
-                <caption class="visually-hidden">The machine's requests to its internet, newest first</caption>
+                <caption class="visually-hidden">{t("The machine's requests to its internet, newest first")}</caption>
                 <colgroup><col /><col class="who" /><col class="size" /><col class="time" /></colgroup>
                 <thead
                     ><tr
-                        ><th scope="col">Request</th><th scope="col" class="who">Served by</th><th
+                        ><th scope="col">{t("Request")}</th><th scope="col" class="who">{t("Served by")}</th><th
                             scope="col"
-                            class="size">Size</th
-                        ><th scope="col" class="time">Time</th></tr
+                            class="size">{t("Size")}</th
+                        ><th scope="col" class="time">{t("Time", undefined, "duration")}</th></tr
                     ></thead
                 >
                 {#each view.entries as entry (entry.id)}
@@ -74,23 +77,24 @@
             </table>
         {:else if view.count > 0}
             <div class="nothing">
-                <h2>No requests match the filter</h2>
+                <h2>{t("No requests match the filter")}</h2>
                 <button
                     class="button"
                     onclick={() => {
                         view.words = "";
                         view.who = "all";
-                    }}>Show all</button
+                    }}>{t("Show all")}</button
                 >
             </div>
         {:else}
             <div class="nothing">
-                <h2>No requests yet</h2>
+                <h2>{t("No requests yet")}</h2>
                 <p>
-                    Requests from processes in the machine appear here, with what served them. Try <code
-                        >docker pull</code
-                    >
-                    or <code>pip install</code>.
+                    <Rich
+                        text={msg(
+                            "Requests from processes in the machine appear here, with what served them. Try <code>docker pull</code> or <code>pip install</code>.",
+                        )}
+                    />
                 </p>
             </div>
         {/if}
@@ -121,7 +125,6 @@
         font-size: var(--text-xs);
         font-weight: 500;
         text-align: left;
-        white-space: nowrap;
     }
     table thead th:first-child {
         padding-left: 26px;
@@ -165,6 +168,7 @@
     table :global(td.who) {
         padding-left: 8px;
         text-align: left;
+        white-space: normal;
     }
     /* without its cells, the sizes move up one column */
     @container (max-width: 329px) {

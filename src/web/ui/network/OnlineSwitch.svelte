@@ -2,7 +2,7 @@
     import { AlertDialog } from "bits-ui";
     import Globe from "@lucide/svelte/icons/globe";
     import GlobeOff from "@lucide/svelte/icons/globe-off";
-    import { plural } from "../common/format";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import Switch from "./Switch.svelte";
     import SwitchRow from "./SwitchRow.svelte";
@@ -19,15 +19,17 @@
 <SwitchRow warn={view.online}>
     {#if view.online}<Globe size={16} aria-hidden="true" />{:else}<GlobeOff size={16} aria-hidden="true" />{/if}
     <p>
-        <strong id="online-name">Internet</strong>
+        <strong id="online-name">{t("Internet")}</strong>
         {#if view.online}{view.leftThePage === 0
-                ? "Requests that the page cannot serve go to the internet."
-                : `${plural(view.leftThePage, "request")} left the page.`}
+                ? t("Requests that the page cannot serve go to the internet.")
+                : t("{count, plural, one {# request} other {# requests}} left the page.", { count: view.leftThePage })}
         {:else}{view.leftThePage === 0
                 ? view.usedMirror
-                    ? "Only this server's mirror is asked."
-                    : "Nothing leaves the page."
-                : `Off. ${plural(view.leftThePage, "request")} left the page before.`}{/if}
+                    ? t("Only this server's mirror is asked.")
+                    : t("Nothing leaves the page.")
+                : t("Off. {count, plural, one {# request} other {# requests}} left the page before.", {
+                      count: view.leftThePage,
+                  })}{/if}
     </p>
     <Switch on={view.online} labelledby="online-name" onclick={toggle} />
 </SwitchRow>
@@ -38,39 +40,41 @@
         <AlertDialog.Content class="dialog" preventScroll={false}>
             <div class="dialog-head">
                 <AlertDialog.Title level={2} class="dialog-title"
-                    >Connect the machine to the internet?</AlertDialog.Title
+                    >{t("Connect the machine to the internet?")}</AlertDialog.Title
                 >
             </div>
             <div class="dialog-body words">
                 <AlertDialog.Description
-                    >The page still serves what it can. For anything else that a process in the machine requests, your
-                    browser then asks the real host.</AlertDialog.Description
+                    >{t(
+                        "The page still serves what it can. For anything else that a process in the machine requests, your browser then asks the real host.",
+                    )}</AlertDialog.Description
                 >
-                <h3>What leaves the page</h3>
+                <h3>{t("What leaves the page")}</h3>
                 <ul>
-                    <li>The requested address, such as the name of a package or image.</li>
-                    <li>Data that the process sends to a host outside the page, such as a form or an upload.</li>
-                    <li>What every website sees: your network address and which browser you use.</li>
+                    <li>{t("The requested address, such as the name of a package or image.")}</li>
+                    <li>{t("Data that the process sends to a host outside the page, such as a form or an upload.")}</li>
+                    <li>{t("What every website sees: your network address and which browser you use.")}</li>
                 </ul>
-                <h3>What stays here</h3>
+                <h3>{t("What stays here")}</h3>
                 <ul>
-                    <li>Passwords, tokens and cookies: they are removed from each request.</li>
-                    <li>Your files and progress, unless a process sends them.</li>
-                    <li>Requests to your own network: only public hosts are asked, over https.</li>
+                    <li>{t("Passwords, tokens and cookies: they are removed from each request.")}</li>
+                    <li>{t("Your files and progress, unless a process sends them.")}</li>
+                    <li>{t("Requests to your own network: only public hosts are asked, over https.")}</li>
                 </ul>
                 <p>
-                    Many hosts, including Docker Hub, let only their own pages read their responses. The process then
-                    gets an error that says so. The switch is off again after you reload the page.
+                    {t(
+                        "Many hosts, including Docker Hub, let only their own pages read their responses. The process then gets an error that says so. The switch is off again after you reload the page.",
+                    )}
                 </p>
             </div>
             <div class="dialog-foot">
-                <AlertDialog.Cancel class="button">Stay offline</AlertDialog.Cancel>
+                <AlertDialog.Cancel class="button">{t("Stay offline")}</AlertDialog.Cancel>
                 <AlertDialog.Action
                     class="button primary"
                     onclick={() => {
                         asking = false;
                         view.setOnline(true);
-                    }}>Switch on</AlertDialog.Action
+                    }}>{t("Switch on")}</AlertDialog.Action
                 >
             </div>
         </AlertDialog.Content>

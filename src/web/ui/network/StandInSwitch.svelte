@@ -1,5 +1,6 @@
 <script lang="ts">
     import Replace from "@lucide/svelte/icons/replace";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import Switch from "./Switch.svelte";
     import SwitchRow from "./SwitchRow.svelte";
@@ -11,12 +12,13 @@
 <SwitchRow>
     <Replace size={16} aria-hidden="true" />
     <p>
-        <strong id="stand-ins-name">Stand-ins</strong>
+        <strong id="stand-ins-name">{t("Stand-ins")}</strong>
         <span id="stand-ins-words"
-            >{#if view.standIns === "lesson"}This lesson lets the nearest image or package version stand in for one that
-                is missing.
-            {:else if on}The nearest image or package version stands in for one that is missing.
-            {:else}Off. Requests for a missing image or package version fail.{/if}</span
+            >{#if view.standIns === "lesson"}{t(
+                    "This lesson lets the nearest image or package version stand in for one that is missing.",
+                )}
+            {:else if on}{t("The nearest image or package version stands in for one that is missing.")}
+            {:else}{t("Off. Requests for a missing image or package version fail.")}{/if}</span
         >
     </p>
     <Switch

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import type { Transfer } from "../../../sandbox/internet/hub/transfers";
     import { lasting, size } from "../common/format";
     import OpenableRow from "../common/OpenableRow.svelte";
@@ -11,9 +12,9 @@
     const view = getWorkbench().network;
     const folded = $derived(view.isFolded(transfer.id));
     const answer = $derived.by((): { who: Who; text?: string } => {
-        if (transfer.state === "open") return { who: "open", text: "In progress" };
+        if (transfer.state === "open") return { who: "open", text: t("In progress") };
         if (transfer.state === "failed")
-            return transfer.missing ? { who: "refused", text: "Not here" } : { who: "failed" };
+            return transfer.missing ? { who: "refused", text: t("Not here") } : { who: "failed" };
         if (transfer.standIn) return { who: "stand-in" };
         // who moved the bytes, if any were moved
         return {
@@ -47,7 +48,7 @@
     {#if !folded}
         {#each transfer.steps as step, index (index)}
             {@const { title, detail } = stepWords(step, transfer)}
-            {@const instead = step.layer === "exists" ? "Already exists" : "Not yet"}
+            {@const instead = step.layer === "exists" ? t("Already exists") : t("Not yet")}
             {#if step.exchange && step.layer !== "exists"}
                 <ExchangeRow
                     {title}
@@ -70,7 +71,8 @@
                     <td class="size"
                         >{#if step.size !== undefined}<span
                                 class:saved={step.layer === "exists"}
-                                title={step.layer === "exists" ? "Not transferred" : undefined}>{size(step.size)}</span
+                                title={step.layer === "exists" ? t("Not transferred") : undefined}
+                                >{size(step.size)}</span
                             >{/if}</td
                     >
                     <td class="time"></td>

@@ -1,6 +1,7 @@
 /** Says at once, where the student looks, which image answered in another's place, and offers stand-ins when an image was missing. */
 import { standInWords } from "../../../shared/domain/missing-image";
 import type { Stop } from "../../../shared/async/lifetime";
+import { t } from "../../../shared/i18n/translate";
 import type { Exchange } from "../../../sandbox/internet/traffic";
 import { LONG_SHOWN_MILLISECONDS, type Notices } from "../common/notices.svelte";
 import type { Network } from "../sandbox";
@@ -22,13 +23,13 @@ export function tellImages(
     };
     const offer = (image: string, standIn: string): void =>
         notices.problem(
-            `${image} is not in this sandbox.`,
-            `${standIn} can stand in for it. You can turn stand-ins off again in the network panel.`,
+            t("{image} is not in this sandbox.", { image }),
+            t("{standIn} can stand in for it. You can turn stand-ins off again in the network panel.", { standIn }),
             {
-                label: "Use stand-ins",
+                label: t("Use stand-ins"),
                 run: () => {
                     network.setStandIns(true);
-                    notices.say("Stand-ins are on. Run your command again.");
+                    notices.say(t("Stand-ins are on. Run your command again."));
                 },
             },
         );

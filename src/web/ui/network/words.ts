@@ -1,8 +1,9 @@
 /** The network panel's words. */
-import { standInWords } from "../../../shared/domain/missing-image";
+import { missingText, standInWords } from "../../../shared/domain/missing-image";
+import { list, msg, type Message } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import type { Transfer, TransferStep } from "../../../sandbox/internet/hub/transfers";
 import type { Exchange } from "../../../sandbox/internet/traffic";
-import { plural } from "../common/format";
 
 /** Who answered, or why nobody did. The filter offers the same choices. */
 export type Who =
@@ -11,50 +12,59 @@ export type Who =
 export const whoOf = ({ end, answeredBy, standIn }: Exchange): Who =>
     end === "failed" || end === "cancelled" ? end : standIn ? "stand-in" : (answeredBy ?? "open");
 
-type WhoWords = Record<Who, { short: string; long: string }>;
+type WhoWords = Record<Who, { short: Message; long: Message }>;
 
 const inPage: WhoWords = {
     bundle: {
-        short: "This page",
-        long: "Served inside the page, from the content that came with it. Nothing left the page.",
+        short: msg("This page"),
+        long: msg("Served inside the page, from the content that came with it. Nothing left the page."),
     },
     "stand-in": {
-        short: "Stand-in",
-        long: "Served inside the page by another image or version than the one asked for. Nothing left the page.",
+        short: msg("Stand-in"),
+        long: msg("Served inside the page by another image or version than the one asked for. Nothing left the page."),
     },
     browser: {
-        short: "This browser",
-        long: "Served inside the page, from this browser's storage, which keeps pushed images.",
+        short: msg("This browser"),
+        long: msg("Served inside the page, from this browser's storage, which keeps pushed images."),
     },
     mirror: {
-        short: "Mirror",
-        long: "Served by the mirror on this page's server. The name of the package or image left the page.",
+        short: msg("Mirror"),
+        long: msg("Served by the mirror on this page's server. The name of the package or image left the page."),
     },
     frozen: {
-        short: "This course",
-        long: "Served inside the page, from the packages and images that the course's author added to it.",
+        short: msg("This course"),
+        long: msg("Served inside the page, from the packages and images that the course's author added to it."),
     },
     online: {
-        short: "Internet",
-        long: "Sent to the real host. The address and the request's body left the page.",
+        short: msg("Internet"),
+        long: msg("Sent to the real host. The address and the request's body left the page."),
     },
-    refused: { short: "Refused", long: "The page does not have this, or does not allow it." },
-    failed: { short: "Failed", long: "There was no response, or it was cut off." },
-    cancelled: { short: "Cancelled", long: "The process in the machine did not wait for the complete response." },
-    open: { short: "Waiting", long: "There is no response yet." },
+    refused: { short: msg("Refused"), long: msg("The page does not have this, or does not allow it.") },
+    failed: { short: msg("Failed"), long: msg("There was no response, or it was cut off.") },
+    cancelled: {
+        short: msg("Cancelled"),
+        long: msg("The process in the machine did not wait for the complete response."),
+    },
+    open: { short: msg("Waiting"), long: msg("There is no response yet.") },
 };
 
 const onServer: WhoWords = {
     ...inPage,
-    bundle: { short: "The server", long: "Served by this page's server, from the content that came with it." },
-    "stand-in": { short: "Stand-in", long: "Served by another image or version than the one asked for." },
-    browser: {
-        short: "Pushed",
-        long: "Served from the pushed images, which stay on the server and may end with this machine.",
+    bundle: {
+        short: msg("The server"),
+        long: msg("Served by this page's server, from the content that came with it."),
     },
-    mirror: { ...inPage.mirror, long: "Served by the server's mirror of the real registry." },
-    frozen: { short: "This course", long: "Served from the packages and images that the course's author added to it." },
-    refused: { short: "Refused", long: "The server does not have this, or does not allow it." },
+    "stand-in": { short: msg("Stand-in"), long: msg("Served by another image or version than the one asked for.") },
+    browser: {
+        short: msg("Pushed"),
+        long: msg("Served from the pushed images, which stay on the server and may end with this machine."),
+    },
+    mirror: { ...inPage.mirror, long: msg("Served by the server's mirror of the real registry.") },
+    frozen: {
+        short: msg("This course"),
+        long: msg("Served from the packages and images that the course's author added to it."),
+    },
+    refused: { short: msg("Refused"), long: msg("The server does not have this, or does not allow it.") },
 };
 
 export const whoWordsFor = ({ native }: { native: boolean }): WhoWords => (native ? onServer : inPage);
@@ -65,29 +75,50 @@ export const shortDigest = (digest: string): string => digest.slice(digest.index
 const referenceOf = (reference: string): string =>
     reference.includes(":") ? `@${shortDigest(reference)}` : `:${reference}`;
 
-export const transferTitle = ({ kind, image, reference }: Transfer): string =>
-    `${kind === "pull" ? "Pull" : "Push"} ${image}${reference === undefined ? "" : referenceOf(reference)}`;
+export function transferTitle({ kind, image: name, reference }: Transfer): string {
+    const image = `${name}${reference === undefined ? "" : referenceOf(reference)}`;
+    return kind === "pull" ? t("Pull {image}", { image }, "a transfer") : t("Push {image}", { image }, "a transfer");
+}
 
 /** Shown until a manifest says how many layers there are: a pull begins with it, a push ends with it. */
-const unknownLayers: Record<Transfer["kind"], Record<Transfer["state"], string>> = {
-    pull: { open: "Asking for the manifest", failed: "There is no such image here", complete: "Nothing to load" },
-    push: { open: "Sending layers", failed: "Refused or cut off", complete: "Nothing to send" },
+const unknownLayers: Record<Transfer["kind"], Record<Transfer["state"], Message>> = {
+    pull: {
+        open: msg("Asking for the manifest"),
+        failed: msg("There is no such image here"),
+        complete: msg("Nothing to load"),
+    },
+    push: { open: msg("Sending layers"), failed: msg("Refused or cut off"), complete: msg("Nothing to send") },
 };
 
 export function transferSummary({ kind, layers, existing, state, standIn, missing }: Transfer): string {
-    if (layers === undefined) return (state === "failed" && missing?.words) || unknownLayers[kind][state];
-    const what = standIn ? `${standIn.answered} in its place, ` : "";
-    const count = plural(layers, "layer");
-    const rest =
+    if (layers === undefined)
+        return translate(state === "failed" && missing ? missingText(missing) : unknownLayers[kind][state]);
+    const count =
         existing === 0
-            ? ""
+            ? msg("{layers, plural, one {# layer} other {# layers}}", { layers })
             : existing === layers
-              ? layers === 1
-                  ? ", which already exists"
-                  : ", all already exist"
-              : `, ${existing} already ${existing === 1 ? "exists" : "exist"}`;
-    const end = state === "failed" ? ", failed" : state === "open" ? ", in progress" : "";
-    return `${what}${count}${rest}${end}`;
+              ? msg("{layers, plural, one {# layer, which already exists} other {# layers, all already exist}}", {
+                    layers,
+                })
+              : msg(
+                    "{layers, plural, one {# layer} other {# layers}}, {existing, plural, one {# already exists} other {# already exist}}",
+                    { layers, existing },
+                );
+    const parts = [
+        standIn && msg("{standIn} in its place", { standIn: standIn.answered }),
+        count,
+        state === "failed"
+            ? msg("failed", undefined, "a transfer")
+            : state === "open"
+              ? msg("in progress", undefined, "a transfer")
+              : undefined,
+    ];
+    return translate(
+        list(
+            parts.filter(part => part !== undefined),
+            "commas",
+        ),
+    );
 }
 
 /** A request within a pull or push: what it is for, and its result. */
@@ -101,41 +132,62 @@ export function stepWords(
     switch (step.what) {
         case "greeting":
             return {
-                title: "Is this a registry?",
-                detail: step.exchange?.status === 401 ? "Yes, but it needs a token" : "Yes",
+                title: t("Is this a registry?"),
+                detail: step.exchange?.status === 401 ? t("Yes, but it needs a token") : t("Yes"),
             };
         case "token":
-            return { title: "Token", detail: refused ? "Refused" : `To ${kind} ${image}` };
+            return {
+                title: t("Token"),
+                detail: refused
+                    ? t("Refused")
+                    : kind === "pull"
+                      ? t("To pull {image}", { image })
+                      : t("To push {image}", { image }),
+            };
         case "tag":
-            if (step.exchange?.status === 401) return { title: "Manifest", detail: "Needs a token" };
-            if (step.exchange?.standIn) return { title: "Tag", detail: standInWords(step.exchange.standIn) };
+            if (step.exchange?.status === 401) return { title: t("Manifest"), detail: t("Needs a token") };
+            if (step.exchange?.standIn) return { title: t("Tag"), detail: standInWords(step.exchange.standIn) };
             return refused
-                ? { title: "Manifest", detail: `There is no ${whole} here` }
-                : { title: "Tag", detail: `Which image is ${whole} now?` };
+                ? { title: t("Manifest"), detail: t("There is no {image} here", { image: whole }) }
+                : { title: t("Tag"), detail: t("Which image is {image} now?", { image: whole }) };
         case "index":
-            return { title: "Index", detail: `Manifests for ${step.platforms?.join(", ") || "no platform"}` };
+            return {
+                title: t("Index"),
+                detail: step.platforms?.length
+                    ? t("Manifests for {platforms}", { platforms: list(step.platforms, "commas") })
+                    : t("Manifests for no platform"),
+            };
         case "manifest":
             if (kind === "push")
-                return { title: "Manifest", detail: refused ? "Refused" : `${whole} now consists of these layers` };
+                return {
+                    title: t("Manifest"),
+                    detail: refused ? t("Refused") : t("{image} now consists of these layers", { image: whole }),
+                };
             return {
-                title: "Manifest",
-                detail: layers === undefined ? "Unreadable" : `Configuration and ${plural(layers, "layer")}`,
+                title: t("Manifest"),
+                detail:
+                    layers === undefined
+                        ? t("Unreadable")
+                        : t("Configuration and {layers, plural, one {# layer} other {# layers}}", { layers }),
             };
         case "config":
             return {
-                title: "Configuration",
+                title: t("Configuration"),
                 detail: [digest, layerWords(step, kind)].filter(part => part !== "").join(" · "),
             };
         case "layer":
             return {
-                title: step.number ? `Layer ${step.number} of ${layers}` : "Layer",
+                title: step.number
+                    ? t("Layer {number} of {layers}", { number: step.number, layers: layers ?? "?" })
+                    : t("Layer"),
                 detail: [digest, layerWords(step, kind)].filter(part => part !== "").join(" · "),
             };
         case "upload":
-            if (uploadTold(step)?.does === "part") return { title: "Upload", detail: "The bytes of a layer" };
-            return { title: "Upload", detail: digest || "Starts the upload of a layer" };
+            if (uploadTold(step)?.does === "part")
+                return { title: t("Upload", undefined, "noun"), detail: t("The bytes of a layer") };
+            return { title: t("Upload", undefined, "noun"), detail: digest || t("Starts the upload of a layer") };
         case "other":
-            return { title: "Request", detail: "" };
+            return { title: t("Request"), detail: "" };
     }
 }
 
@@ -147,20 +199,24 @@ function layerWords(step: TransferStep, kind: Transfer["kind"]): string {
         case "exists":
         case "waiting":
             return ""; // there is no request, so the answers column says it
-        case "mounted":
-            return `already exists, copied from ${uploadTold(step)?.from ?? "another repository"}`;
+        case "mounted": {
+            const repository = uploadTold(step)?.from;
+            return repository === undefined
+                ? t("already exists, copied from another repository")
+                : t("already exists, copied from {repository}", { repository });
+        }
         case "missing":
-            return "does it exist?";
+            return t("does it exist?");
         default:
             return exchange?.end === "open" || exchange?.status === 307
                 ? kind === "pull"
-                    ? "downloading"
-                    : "uploading"
+                    ? t("downloading", undefined, "a layer")
+                    : t("uploading", undefined, "a layer")
                 : exchange?.end === "complete" && (exchange.status ?? 0) < 400
                   ? kind === "pull"
-                      ? "downloaded"
-                      : "uploaded"
-                  : "incomplete";
+                      ? t("downloaded", undefined, "a layer")
+                      : t("uploaded", undefined, "a layer")
+                  : t("incomplete", undefined, "a layer");
     }
 }
 
@@ -179,7 +235,7 @@ function exchangeTitle({ url }: Exchange): { title: string; place: string } {
 /** A request outside any pull or push. One that reports a substitute package is shown as that substitute. */
 export function exchangeWords(exchange: Exchange): { title: string; detail: string } {
     const { method, standIn } = exchange;
-    if (standIn) return { title: standIn.asked, detail: `${standIn.answered} in its place` };
+    if (standIn) return { title: standIn.asked, detail: t("{standIn} in its place", { standIn: standIn.answered }) };
     const { title, place } = exchangeTitle(exchange);
     return { title, detail: method === "GET" ? place : `${method} ${place}`.trim() };
 }
