@@ -108,10 +108,10 @@ export function pageFor(
     if (thrown.code === "agent.bad-reply")
         return droppedConnection.test(thrown.message)
             ? pages.notReady(message.port, message.method === "GET", publisher)
-            : pages.brokenAnswer(message.port, thrown.message, publisher);
+            : pages.brokenAnswer(message.port, thrown.texts.message, publisher);
     if (thrown.code === "agent.refused") return pages.noListener(message.port, message.method === "GET", publisher);
     if (thrown.code === "base.timeout") return pages.silent(message.port, options.patience ?? PATIENCE, publisher);
-    return pages.failed(thrown.message, thrown.advice);
+    return pages.failed(thrown.texts.message, thrown.texts.advice);
 }
 
 async function sendPage(

@@ -7,10 +7,12 @@ import { DrydockError, messageOf } from "../../shared/errors";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { type Readable, Store } from "../../shared/state/store";
 import { siteUrl } from "../../shared/browser/site";
+import { msg } from "../../shared/i18n/message";
 import type { GuestPorts } from "./ask";
 import { CookieJar } from "./cookies";
 import { DocumentLinks } from "./document-links";
-import { colorScheme, onThemeChange } from "./error-pages/color-scheme";
+import { colorScheme, onThemeOrLanguageChange } from "./error-pages/color-scheme";
+import { workerPageTranslations } from "./error-pages/pages";
 import { Exchanges } from "./exchanges";
 import { PageLoading } from "./page-loading";
 import {
@@ -96,8 +98,8 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     if (origins.includes(location.origin))
         throw new DrydockError(
             "preview.same-origin",
-            "The preview has no separate origin.",
-            "Serve Drydock with `npm start`, which opens a second port for the preview.",
+            msg("The preview has no separate origin."),
+            msg("Serve Drydock with `npm start`, which opens a second port for the preview."),
         );
     const session = crypto.getRandomValues(new Uint32Array(1))[0]!.toString(36);
     const lifetime = new Lifetime();
@@ -134,7 +136,13 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     let isReady = false;
     let command: (command: FrameCommand) => void = () => undefined;
     const sendTheme = () => command({ kind: "theme", colorScheme: colorScheme() });
-    lifetime.add(onThemeChange(sendTheme));
+    const sendTranslations = () => command({ kind: "translations", pages: workerPageTranslations() });
+    lifetime.add(
+        onThemeOrLanguageChange(() => {
+            sendTheme();
+            sendTranslations();
+        }),
+    );
 
     /** The frame's document is a page that loads itself again after a time. */
     let refreshes = false;
@@ -183,14 +191,15 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     const onReport = (report: FrameReport | undefined, port: MessagePort | undefined) => {
         if (report?.kind === "alive") alive();
         else if (report?.kind === "ready") {
+            sendTranslations();
             resolve();
             void ready.then(onReady, () => undefined); // whoever shows the preview reads `ready`
         } else if (report?.kind === "failed")
             reject(
                 new DrydockError(
                     "preview.no-worker",
-                    `The preview's service worker did not start: ${report.reason}`,
-                    "Reload the page. Private windows and some browser settings block service workers.",
+                    msg("The preview's service worker did not start: {reason}", { reason: report.reason }),
+                    msg("Reload the page. Private windows and some browser settings block service workers."),
                 ),
             );
         else if (report?.kind === "location") {
@@ -282,8 +291,10 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
         if (thrown instanceof DrydockError && thrown.code !== "base.timeout") throw thrown;
         throw new DrydockError(
             "preview.unreachable",
-            `The preview's server at ${origin()} does not answer.`,
-            "Check that the browser can reach that address: a proxy, a firewall or a missing port forward may block it.",
+            msg("The preview's server at {origin} does not answer.", { origin: origin() }),
+            msg(
+                "Check that the browser can reach that address: a proxy, a firewall or a missing port forward may block it.",
+            ),
             {
                 cause: new Error(messageOf(thrown)),
             },

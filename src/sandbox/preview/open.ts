@@ -4,6 +4,7 @@
 import { DrydockError } from "../../shared/errors";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { Store } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
 import {
     canPreview,
     createPreviewBridge,
@@ -57,8 +58,8 @@ async function choose(options: PreviewOptions): Promise<PreviewBridge> {
     } catch (cause) {
         throw new DrydockError(
             "preview.unreachable",
-            "The preview could not be loaded.",
-            "Check the connection to the server, then reload the page.",
+            msg("The preview could not be loaded."),
+            msg("Check the connection to the server, then reload the page."),
             { cause },
         );
     }

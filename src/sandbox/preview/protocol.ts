@@ -50,7 +50,17 @@ export type FrameCommand =
     | { kind: "reload" }
     | { kind: "ping" }
     /** For the frame's document, if that is one of our own pages. */
-    | { kind: "theme"; colorScheme: string };
+    | { kind: "theme"; colorScheme: string }
+    /** Of the pages that the service worker makes. */
+    | { kind: "translations"; pages: PageTranslation[] };
+
+export interface PageTranslation {
+    name: string;
+    language: string;
+    title: string;
+    /** HTML. */
+    body: string;
+}
 
 /** Bridge frame to page. A "request" or "document" comes with the port to answer on. */
 export type FrameReport =

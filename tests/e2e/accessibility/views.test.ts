@@ -8,6 +8,8 @@ import type { Page } from "playwright-core";
 import { build, preview, type InlineConfig, type PreviewServer } from "vite";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { pageHtml, pages, type OwnPage } from "../../../src/sandbox/preview/error-pages/pages";
+import { workerPages } from "../../../src/sandbox/preview/error-pages/worker-pages";
+import { inEnglish } from "../../../src/shared/i18n/translate";
 import { viteEmbed } from "../../../src/shared/node/embed-plugins";
 import { root } from "../../../src/shared/node/project";
 import { violations } from "../../browser/axe";
@@ -90,12 +92,12 @@ describe.each([
     test.each<OwnPage>([
         pages.noListener(5000, false),
         pages.notReady(5000, false),
-        pages.pageGone(),
+        workerPages.pageGone,
         pages.noRunner(),
-    ])("the preview's page $title", async own => {
+    ])("the preview's page $title.id", async own => {
         await page.goto("about:blank");
         await page.setContent(pageHtml(own));
-        await audit(page, `${own.title} ${colorScheme}`);
+        await audit(page, `${inEnglish(own.title)} ${colorScheme}`);
     });
 });
 

@@ -4,9 +4,9 @@ import type { Stop } from "../../../shared/async/lifetime";
 /** As in CSS. */
 export const colorScheme = (): string => getComputedStyle(document.documentElement).colorScheme;
 
-/** Calls `listener` when the student chooses another theme. */
-export function onThemeChange(listener: () => void): Stop {
+/** Calls `listener` when the student chooses another theme or language. */
+export function onThemeOrLanguageChange(listener: () => void): Stop {
     const observer = new MutationObserver(listener);
-    observer.observe(document.documentElement, { attributeFilter: ["data-theme"] });
+    observer.observe(document.documentElement, { attributeFilter: ["data-theme", "lang"] });
     return () => observer.disconnect();
 }

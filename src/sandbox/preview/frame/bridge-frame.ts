@@ -8,6 +8,7 @@ import {
     type FrameCommand,
     type FrameReport,
     isConnect,
+    type PageTranslation,
     parseFrameReport,
     PROTOCOL,
     type VersionQuestion,
@@ -127,10 +128,30 @@ function previewed(): Window | undefined {
     return undefined;
 }
 
+let translations: readonly PageTranslation[] = [];
+
+/** Not only in `previewed()`: the page that asks for a port is at an address without one. */
+function translateWorkerPages(): void {
+    for (let index = 0; index < parent.length; index++) {
+        try {
+            const { document } = parent[index]!;
+            const root = document.documentElement;
+            const page = translations.find(({ name }) => name === root.dataset.drydockPage);
+            if (!page || root.lang === page.language || document.readyState === "loading") continue;
+            root.lang = page.language;
+            document.title = page.title;
+            document.body.innerHTML = page.body;
+        } catch {
+            continue; // on another origin, so not ours
+        }
+    }
+}
+
 function watch(report: (message: FrameReport) => void): void {
     let seen: Document | undefined;
     let last = "";
     setInterval(() => {
+        translateWorkerPages();
         const sibling = previewed();
         if (!sibling) return;
         const { document } = sibling;
@@ -148,6 +169,7 @@ function obey(command: FrameCommand): void {
     const sibling = previewed();
     if (command.kind === "go") sibling?.history.go(command.by);
     else if (command.kind === "reload") sibling?.location.reload();
+    else if (command.kind === "translations") translations = command.pages;
     else if (command.kind === "theme")
         sibling?.document
             .querySelector<HTMLElement>("html[data-drydock-page]")

@@ -4,6 +4,7 @@ import { delay } from "../../../shared/async/abort";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { isAbort } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
+import { t } from "../../../shared/i18n/translate";
 import type { Asker } from "../ask";
 import type { BodyMessage } from "../body";
 import type { PreviewLocation } from "../bridge";
@@ -11,7 +12,7 @@ import type { DocumentLink, DocumentLinks } from "../document-links";
 import { exchange } from "../exchanges";
 import { type OwnPage, pageHtml, pages } from "../error-pages/pages";
 import { loopbackAt } from "../route";
-import { MOST_FRAMES, MOST_REQUESTS } from "./limits";
+import { LARGEST_BODY, MOST_FRAMES, MOST_REQUESTS } from "./limits";
 import {
     type Content,
     type Navigation,
@@ -104,7 +105,7 @@ export class Navigable {
         this.#report();
     }
 
-    /** After a change of the theme. A page of the guest stays as it is. */
+    /** After a change of the theme or the language. A page of the guest stays as it is. */
     redrawOwnPage(): void {
         if (this.#shown?.own) this.interrupt(this.#shown.own);
     }
@@ -201,8 +202,14 @@ export class Navigable {
             }, limit);
         const history = { length: this.#history.length, state: entry.state };
         const cookies = jar.visible(guestPort);
+        const words = {
+            formTooLarge: t("The preview sends at most {mebibytes} MiB in one form.", {
+                mebibytes: LARGEST_BODY >> 20,
+            }),
+            downloading: t("Downloading {file}", { file: content.download ?? "" }),
+        };
         this.surface.show(
-            { url: entry.url, referrer, content, cookies, storage: storage.of(guestPort), history },
+            { url: entry.url, referrer, content, cookies, storage: storage.of(guestPort), history, words },
             port2,
         );
     }

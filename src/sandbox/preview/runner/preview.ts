@@ -9,11 +9,12 @@
  * work within it, by sending each request over a MessagePort to this side, and is not trusted.
  */
 import { siteUrl } from "../../../shared/browser/site";
+import { t } from "../../../shared/i18n/translate";
 import type { GuestPorts } from "../ask";
 import type { PreviewBridge, PreviewOptions } from "../bridge";
 import { CookieJar } from "../cookies";
 import { DocumentLinks } from "../document-links";
-import { colorScheme, onThemeChange } from "../error-pages/color-scheme";
+import { colorScheme, onThemeOrLanguageChange } from "../error-pages/color-scheme";
 import { pageHtml, pages } from "../error-pages/pages";
 import { guestUrl } from "../translate";
 import { BOOT, RUNNER_SANDBOX, startOnLoad } from "./boot";
@@ -58,7 +59,7 @@ export function createRunnerPreview(
             if (!host) return;
             host.documentElement.style.colorScheme = colorScheme();
             const frame = host.createElement("iframe");
-            frame.title = "Page of the VM";
+            frame.title = t("Page of the VM");
             frame.setAttribute("sandbox", RUNNER_SANDBOX);
             frame.srcdoc = BOOT;
             startOnLoad(frame, { ...start, script }, link, starting.signal);
@@ -84,7 +85,7 @@ export function createRunnerPreview(
         colorScheme,
     };
     const top = new Navigable(shared, surface);
-    const stopFollowingTheme = onThemeChange(() => top.redrawOwnPage());
+    const stopFollowingTheme = onThemeOrLanguageChange(() => top.redrawOwnPage());
 
     const loadHost = () => {
         if (!pane) return;

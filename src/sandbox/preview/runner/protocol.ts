@@ -83,6 +83,8 @@ export interface Start {
     cookies: string[];
     storage: Record<StorageArea, [string, string][]>;
     history: { length: number; state: unknown };
+    /** In the reader's language: the runner has no catalog. */
+    words: { formTooLarge: string; downloading: string };
 }
 
 /** Page to runner. */

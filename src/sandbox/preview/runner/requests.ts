@@ -1,8 +1,10 @@
 /** The page's side of the runner's requests: what a browser's network stack does between `fetch` and the server. */
 import { headersOf } from "../../../machine/agent/http";
 import { type Bytes, encodeText, readAll } from "../../../shared/bytes/bytes";
-import { messageOf } from "../../../shared/errors";
+import { messageOf, textOf } from "../../../shared/errors";
 import type { HeaderPairs } from "../../../shared/http";
+import { msg } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import { pageFor } from "../answer";
 import { type Asker, askGuest, bodiless, decoderFor } from "../ask";
 import { type BodyMessage, sendBody } from "../body";
@@ -58,7 +60,11 @@ async function follow(asked: Asked, asker: Asker, signal: AbortSignal): Promise<
             return {
                 kind: "refused",
                 ...at,
-                page: pages.brokenAnswer(place.port, `it redirects to ${location}`, asker.publisher?.()),
+                page: pages.brokenAnswer(
+                    place.port,
+                    msg("it redirects to {location}", { location }),
+                    asker.publisher?.(),
+                ),
             };
         const next = new URL(location, url);
         next.hash ||= new URL(url).hash;
@@ -86,7 +92,7 @@ export async function respond(
 ): Promise<void> {
     try {
         const outcome = await follow(asked, asker, signal);
-        if (outcome.kind === "refused") throw new Error(outcome.page.message);
+        if (outcome.kind === "refused") throw new Error(inEnglish(outcome.page.message));
         const send = async (status: number, statusText: string, headers: HeaderPairs, body?: ReadableStream<Bytes>) => {
             const { url, redirected } = outcome;
             const hasBody = body !== undefined && asked.method !== "HEAD" && !bodiless.has(status);
@@ -155,7 +161,7 @@ export async function loadDocument(
         const page =
             thrown instanceof RangeError
                 ? pages.tooLarge(LARGEST_BODY >> 20)
-                : pages.brokenAnswer(loopbackAt(url)!.port, messageOf(thrown), asker.publisher?.());
+                : pages.brokenAnswer(loopbackAt(url)!.port, textOf(thrown), asker.publisher?.());
         return { kind: "own", url, method, page };
     }
 }

@@ -7,8 +7,10 @@
  * to the page (see ../link-protocol.ts).
  */
 import { type Bytes } from "../../../shared/bytes/bytes";
+import type { Message } from "../../../shared/i18n/message";
 import { receiveBody, sendBody } from "../body";
-import { type OwnPage, pageParts, pages } from "../error-pages/pages";
+import { type OwnPage, partsOf } from "../error-pages/template";
+import { failedPage, untranslated, workerPages } from "../error-pages/worker-pages";
 import {
     ADDRESSES_PATH,
     BRIDGE_PATH,
@@ -93,9 +95,9 @@ async function respond(event: FetchEvent): Promise<Response> {
         case "redirect":
             return Response.redirect(way.to, 307);
         case "unknown":
-            return ownPage(pages.unknownPort(), navigation);
+            return ownPage(workerPages.unknownPort, navigation);
         case "alone":
-            return ownPage(pages.alone(), true);
+            return ownPage(workerPages.alone, true);
         case "outside":
             console.warn(
                 `Drydock: ${request.url} was blocked: a previewed page can reach only the machine's ports, not ${way.host}.`,
@@ -103,7 +105,7 @@ async function respond(event: FetchEvent): Promise<Response> {
             return Response.error();
         case "guest": {
             const bridge = bridgeFor(way.session, windows);
-            if (!bridge) return ownPage(pages.pageGone(), navigation);
+            if (!bridge) return ownPage(workerPages.pageGone, navigation);
             const body = await bodyOf(request);
             const message: RequestMessage = {
                 kind: "request",
@@ -153,7 +155,7 @@ function ask(
             clearInterval(look);
             port.removeEventListener("message", listen);
         };
-        const giveUp = (page: OwnPage) => {
+        const giveUp = (page: OwnPage<Message | string>) => {
             end();
             port.postMessage({ kind: "cancel" });
             port.close();
@@ -162,8 +164,8 @@ function ask(
         const listen = (event: MessageEvent) => {
             const answer = event.data as PortMessage;
             if (answer.kind === "accepted") clearTimeout(accept);
-            else if (answer.kind === "refused") giveUp(pages.updated());
-            else if (answer.kind === "broken") giveUp(pages.failed(answer.message, "Try again."));
+            else if (answer.kind === "refused") giveUp(workerPages.updated);
+            else if (answer.kind === "broken") giveUp(failedPage(answer.message, "Try again."));
             else if (answer.kind === "head") {
                 end();
                 const stream = answer.hasBody ? receiveBody(port, () => port.close()) : null;
@@ -177,9 +179,9 @@ function ask(
                 );
             }
         };
-        const accept = setTimeout(() => giveUp(pages.pageGone()), ACCEPT_LIMIT);
+        const accept = setTimeout(() => giveUp(workerPages.pageGone), ACCEPT_LIMIT);
         const look = setInterval(async () => {
-            if (!(await self.clients.get(bridge.id))) giveUp(pages.pageGone());
+            if (!(await self.clients.get(bridge.id))) giveUp(workerPages.pageGone);
         }, LOOK_EVERY);
         signal.addEventListener("abort", () => {
             end();
@@ -196,7 +198,7 @@ function ask(
 /** Drops a status text that Response would not accept (a guest may send anything). */
 const plain = (text: string): string => (/^[\t\x20-\x7e]*$/.test(text) ? text : "");
 
-function ownPage(page: OwnPage, navigation: boolean): Response {
-    const { status, headers, body } = pageParts(page, navigation);
+function ownPage(page: OwnPage<Message | string>, navigation: boolean): Response {
+    const { status, headers, body } = partsOf(untranslated(page), navigation);
     return new Response(body, { status, headers });
 }

@@ -3,9 +3,13 @@
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
     import RotateCw from "@lucide/svelte/icons/rotate-cw";
     import ExternalLink from "@lucide/svelte/icons/external-link";
+    import { untrack } from "svelte";
     import { isPlace, VM } from "../../../shared/domain/hosts";
+    import { msg } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { hostsOf } from "../../../course/format/cluster-setup/cluster";
     import { getWorkbench } from "../context";
+    import Rich from "../translation/Rich.svelte";
     import { parseIngressTarget, parseTarget } from "./preview-view.svelte";
 
     const workbench = getWorkbench();
@@ -28,34 +32,34 @@
     }
 </script>
 
-<section class="side-pane" aria-label="Preview">
+<section class="side-pane" aria-label={t("Preview")}>
     <form class="side-bar" onsubmit={go}>
         <button
             type="button"
             class="icon-button"
-            aria-label="Back"
-            title="Back"
+            aria-label={t("Back")}
+            title={t("Back")}
             disabled={!place}
             onclick={() => view.bridge.go(-1)}><ArrowLeft size={16} /></button
         >
         <button
             type="button"
             class="icon-button"
-            aria-label="Forward"
-            title="Forward"
+            aria-label={t("Forward")}
+            title={t("Forward")}
             disabled={!place}
             onclick={() => view.bridge.go(1)}><ArrowRight size={16} /></button
         >
         <button
             type="button"
             class="icon-button"
-            aria-label="Reload the preview"
-            title="Reload"
+            aria-label={t("Reload the preview")}
+            title={t("Reload")}
             disabled={!place}
             onclick={() => view.reload()}><RotateCw size={15} /></button
         >
         <input
-            aria-label="Address in the machine"
+            aria-label={t("Address in the machine")}
             placeholder="localhost:5000"
             value={typed ?? address}
             aria-invalid={wrong}
@@ -81,33 +85,53 @@
                 href={outside}
                 target="_blank"
                 rel="noopener"
-                aria-label="Open in a browser tab"
-                title="Open in a browser tab"><ExternalLink size={15} /></a
+                aria-label={t("Open in a browser tab")}
+                title={t("Open in a browser tab")}><ExternalLink size={15} /></a
             >
         {/if}
     </form>
     {#if wrong}<p class="wrong" role="alert">
-            Enter a host port, such as 5000 or localhost:5000/path{cluster?.kubernetes
-                ? ", or a host of an Ingress"
-                : ""}.
+            {cluster?.kubernetes
+                ? t("Enter a host port, such as 5000 or localhost:5000/path, or a host of an Ingress.")
+                : t("Enter a host port, such as 5000 or localhost:5000/path.")}
         </p>{/if}
     <div class="side-body">
         {#if view.problem}
             <div class="nothing">
-                <h2>{view.problem.message}</h2>
-                <p>{view.problem.advice}</p>
+                <h2>{translate(view.problem.message)}</h2>
+                <p>{translate(view.problem.advice)}</p>
             </div>
         {:else if place && view.ended}
             <div class="nothing" role="status">
-                <h2>Nothing is responding on {view.hostName ?? `port ${place.port}`} any more</h2>
+                <h2>
+                    {view.hostName === undefined
+                        ? t("Nothing is responding on port {port} any more", { port: place.port })
+                        : t("Nothing is responding on {host} any more", { host: view.hostName })}
+                </h2>
                 {#if view.ended.ingress}
-                    <p>The Ingress <code>{view.ended.container}</code> no longer has a rule for it.</p>
+                    <p>
+                        <Rich
+                            text={msg("The Ingress <code>{name}</code> no longer has a rule for it.", {
+                                name: view.ended.container,
+                            })}
+                        />
+                    </p>
                 {:else if view.ended.service}
-                    <p>The service <code>{view.ended.container}</code> no longer publishes it.</p>
+                    <p>
+                        <Rich
+                            text={msg("The service <code>{name}</code> no longer publishes it.", {
+                                name: view.ended.container,
+                            })}
+                        />
+                    </p>
                 {:else}
                     <p>
-                        The container <code>{view.ended.container}</code> has exited. When another one publishes the port,
-                        its page appears here.
+                        <Rich
+                            text={msg(
+                                "The container <code>{name}</code> has exited. When another one publishes the port, its page appears here.",
+                                { name: view.ended.container },
+                            )}
+                        />
                     </p>
                 {/if}
             </div>
@@ -115,29 +139,38 @@
             {#if view.loading}<div class="loading"></div>{/if}
             <iframe
                 aria-busy={view.loading}
-                title={view.title || view.hostName || `Host port ${place.port}`}
-                {@attach frame => view.bridge.attach(frame as HTMLIFrameElement)}
+                title={view.title || view.hostName || t("Host port {port}", { port: place.port })}
+                {@attach frame => untrack(() => view.bridge.attach(frame as HTMLIFrameElement))}
             ></iframe>
         {:else}
             <div class="nothing">
-                <h2>Nothing to see yet</h2>
+                <h2>{t("Nothing to see yet")}</h2>
                 {#if view.ports.length > 0}
-                    <p>Choose one of the ports below.</p>
+                    <p>{t("Choose one of the ports below.")}</p>
                 {:else if cluster?.kubernetes}
-                    <p>Create an Ingress or a Service of type <code>NodePort</code>, and open it here.</p>
+                    <p>
+                        <Rich
+                            text={msg(
+                                "Create an Ingress or a Service of type <code>NodePort</code>, and open it here.",
+                            )}
+                        />
+                    </p>
                 {:else}
                     <p>
-                        Publish a container's port, for example with <code>docker run -p 5000:5000</code>, and open it
-                        here.
+                        <Rich
+                            text={msg(
+                                "Publish a container's port, for example with <code>docker run -p 5000:5000</code>, and open it here.",
+                            )}
+                        />
                     </p>
                 {/if}
             </div>
         {/if}
     </div>
-    <div class="ports" role="group" aria-label="Published ports">
+    <div class="ports" role="group" aria-label={t("Published ports")}>
         {#if hosts.length > 0}
             <select
-                aria-label="Host"
+                aria-label={t("Host")}
                 value={view.on}
                 onchange={({ currentTarget: { value } }) => {
                     if (isPlace(value)) view.choose(value);
@@ -146,12 +179,12 @@
                 {#each [...hosts, VM] as name (name)}<option value={name}>{name}</option>{/each}
             </select>
         {/if}
-        <span>{view.ports.length > 0 ? "Ports" : "No published ports"}</span>
+        <span>{view.ports.length > 0 ? t("Ports") : t("No published ports")}</span>
         {#each view.ports as { port, container, ingress } (port)}
             <button
                 class:active={place?.port === port}
                 aria-current={place?.port === port ? "true" : undefined}
-                title={ingress ? `Ingress ${container}` : `${container}, port ${port}`}
+                title={ingress ? `Ingress ${container}` : t("{container}, port {port}", { container, port })}
                 onclick={() => view.open(port)}>{ingress?.host ?? port}</button
             >
         {/each}

@@ -1,4 +1,6 @@
+import { DrydockError, messageOf, type ErrorTexts } from "../../../shared/errors";
 import { HOSTS, type Place } from "../../../shared/domain/hosts";
+import { msg } from "../../../shared/i18n/message";
 import type { PreviewBridge, PreviewLocation } from "../../../sandbox/preview/bridge";
 import { loopbackOf } from "../../../sandbox/preview/route";
 import { Watched } from "../common/watched.svelte";
@@ -51,7 +53,7 @@ export function parseIngressTarget(text: string, ports: readonly PublishedPort[]
 /** The preview pane: one frame, its address, and the ports that it could show. */
 export class PreviewView {
     #target = $state.raw<Target>();
-    #problem = $state.raw<{ message: string; advice: string }>();
+    #problem = $state.raw<ErrorTexts>();
     /** The container that published the port on show, and does so no more. */
     #ended = $state.raw<PublishedPort>();
     /** What the frame showed when another port was requested. It stays the location until that port responds. */
@@ -75,8 +77,10 @@ export class PreviewView {
             before = now;
         });
         sandbox.preview.ready.catch((thrown: unknown) => {
-            const { message, advice } = thrown as { message?: string; advice?: string };
-            this.#problem = { message: message ?? String(thrown), advice: advice ?? "Reload the page." };
+            this.#problem =
+                thrown instanceof DrydockError
+                    ? thrown.texts
+                    : { message: messageOf(thrown), advice: msg("Reload the page.") };
         });
     }
 
@@ -119,7 +123,7 @@ export class PreviewView {
         if (this.place) this.reload();
     }
 
-    get problem(): { message: string; advice: string } | undefined {
+    get problem(): ErrorTexts | undefined {
         return this.#problem;
     }
 

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import { inEnglish } from "../../../../src/shared/i18n/translate";
 import { decodeText, encodeText } from "../../../../src/shared/bytes/bytes";
 import { root } from "../../../../src/shared/node/project";
 import { SANDBOX } from "../../../../src/sandbox/preview/bridge";
@@ -66,7 +67,9 @@ describe("a navigation", () => {
             () => new Response(new ReadableStream({ pull: stream => stream.enqueue(new Uint8Array(8 << 20)) })),
         ],
     ])("ends in the page %j", async (title, http) => {
-        expect(await load(http)).toMatchObject({ kind: "own", url: "http://localhost:5000/a#part", page: { title } });
+        const loaded = await load(http);
+        expect(loaded).toMatchObject({ kind: "own", url: "http://localhost:5000/a#part" });
+        expect(loaded.kind === "own" && inEnglish(loaded.page.title)).toBe(title);
     });
 
     test("is decompressed, and shown as HTML if it looks like it and names no type", async () => {

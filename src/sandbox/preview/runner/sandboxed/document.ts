@@ -1,7 +1,7 @@
 /** Puts the guest's response into this frame's document. */
 import { deferred } from "../../../../shared/async/deferred";
 import type { Content } from "../protocol";
-import { address, baseUrl, decode, override, post, resolve } from "./context";
+import { address, baseUrl, decode, given, override, post, resolve } from "./context";
 import { allLoaded, embedStyles, fill, isStyleSheet } from "./elements";
 import { held, holdParsed, raw } from "./held-attributes";
 import { adoptBase, scheduleRefresh, scrollToFragment } from "./location";
@@ -28,7 +28,7 @@ function parse(content: Content): Document {
     const add = (tag: string, fields: object) =>
         parsed.body.appendChild(Object.assign(parsed.createElement(tag), fields));
     const media = /^\s*(image|audio|video)\//i.exec(type)?.[1]?.toLowerCase();
-    if (content.download !== undefined) add("p", { textContent: `Downloading ${content.download}` });
+    if (content.download !== undefined) add("p", { textContent: given.words.downloading });
     else if (media) add(media === "image" ? "img" : media, { src: blobUrl(bytes, type), controls: true, alt: "" });
     else add("pre", { textContent: decode(bytes, type) }).style.whiteSpace = "pre-wrap";
     return parsed;

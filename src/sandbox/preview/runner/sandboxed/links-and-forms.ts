@@ -1,7 +1,7 @@
 /** Links and forms. The policy refuses the browser's own navigation, so the page is asked to navigate instead. */
 import { LARGEST_BODY } from "../limits";
 import type { Navigation } from "../protocol";
-import { address, baseUrl, resolve, wrap } from "./context";
+import { address, baseUrl, given, resolve, wrap } from "./context";
 import { navigateFrame } from "./frames";
 import { raw } from "./held-attributes";
 import { navigate } from "./location";
@@ -89,8 +89,7 @@ async function submit(form: HTMLFormElement, submitter: HTMLElement | null): Pro
               ? typed(pairs.map(pair => `${pair.join("=")}\r\n`).join(""), "text/plain")
               : typed(query, "application/x-www-form-urlencoded");
     const body = await encoded.arrayBuffer();
-    if (body.byteLength > LARGEST_BODY)
-        return alert(`The preview sends at most ${LARGEST_BODY >> 20} MiB in one form.`);
+    if (body.byteLength > LARGEST_BODY) return alert(given.words.formTooLarge);
     send(url, target, { form: { type: encoded.headers.get("Content-Type") ?? "", body } });
 }
 

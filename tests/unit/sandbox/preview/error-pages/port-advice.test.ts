@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { DrydockError } from "../../../../../src/shared/errors";
+import { inEnglish } from "../../../../../src/shared/i18n/translate";
 import { pageFor } from "../../../../../src/sandbox/preview/answer";
 import type { Publisher } from "../../../../../src/sandbox/preview/error-pages/port-advice";
 
@@ -8,7 +9,9 @@ const advice = (code: string, message: string, publisher?: Publisher): string =>
         new DrydockError(code, message, ""),
         { port: 8080, method: "GET" },
         publisher && { publisher: () => publisher },
-    ).advice.join("\n");
+    )
+        .advice.map(inEnglish)
+        .join("\n");
 
 describe.each([
     ["agent.refused", ""],
