@@ -7,6 +7,8 @@ import type { FileSystemTree } from "@webcontainer/api";
 import { within } from "../../shared/async/abort";
 import { DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
+import { msg } from "../../shared/i18n/message";
+import { locale } from "../../shared/i18n/translate";
 
 export interface Errand {
     /** Program and parameters, with spaces between them. */
@@ -15,6 +17,9 @@ export interface Errand {
     /** The lesson's theme; undefined: the system's. */
     theme: string | undefined;
 }
+
+/** With the language of the lesson's page, as a BCP 47 tag. */
+type Answer = Errand & { language: string };
 
 /** Milliseconds. The lesson is in the same browser. */
 const ANSWER_LIMIT = 10_000;
@@ -27,25 +32,26 @@ export function offerErrand(errand: () => Promise<Errand>): { id: string; stop: 
     const id = crypto.getRandomValues(new Uint32Array(4)).join("-");
     const channel = channelOf(id);
     channel.onmessage = ({ data }) => {
-        if (data === QUESTION) void errand().then(answer => channel.postMessage(answer));
+        if (data === QUESTION)
+            void errand().then(answer => channel.postMessage({ ...answer, language: locale() } satisfies Answer));
     };
     return { id, stop: () => channel.close() };
 }
 
 /** In the laptop's tab. Rejects with "laptop.no-lesson". */
-export async function askForErrand(id: string): Promise<Errand> {
+export async function askForErrand(id: string): Promise<Answer> {
     const channel = channelOf(id);
     try {
-        const answer = new Promise<Errand>(resolve => {
-            channel.onmessage = ({ data }) => resolve(data as Errand);
+        const answer = new Promise<Answer>(resolve => {
+            channel.onmessage = ({ data }) => resolve(data as Answer);
         });
         channel.postMessage(QUESTION);
         return await within(answer, ANSWER_LIMIT, "The lesson");
     } catch (thrown) {
         throw new DrydockError(
             "laptop.no-lesson",
-            "The lesson that opened this tab does not answer.",
-            "Go back to the lesson, and press Run there again.",
+            msg("The lesson that opened this tab does not answer."),
+            msg("Go back to the lesson, and press Run there again."),
             { cause: thrown },
         );
     } finally {

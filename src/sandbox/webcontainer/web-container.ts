@@ -5,6 +5,7 @@
 import type { WebContainer } from "@webcontainer/api";
 import { delay, limited } from "../../shared/async/abort";
 import { asDrydockError, DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { Laptop } from "./node-runtime";
 
 /** Milliseconds. The frame loads several megabytes, and tells nobody if it cannot. */
@@ -18,14 +19,22 @@ export async function openWebContainer(): Promise<Laptop> {
     if (!crossOriginIsolated)
         throw new DrydockError(
             "laptop.not-isolated",
-            "The browser does not isolate this page from others (cross-origin isolation), and its Node.js needs that.",
-            "Close this tab and continue: the lesson does not need it. Whoever hosts Drydock can enable it with https and the headers Cross-Origin-Opener-Policy and Cross-Origin-Embedder-Policy, which some static hosts cannot send.",
+            msg(
+                "The browser does not isolate this page from others (cross-origin isolation), and its Node.js needs that.",
+            ),
+            msg(
+                "Close this tab and continue: the lesson does not need it. Whoever hosts Drydock can enable it with https and the headers Cross-Origin-Opener-Policy and Cross-Origin-Embedder-Policy, which some static hosts cannot send.",
+            ),
         );
     const late = () =>
         new DrydockError(
             "laptop.no-answer",
-            `stackblitz.com has not answered for ${START_LIMIT / 1000} seconds.`,
-            "Check that this computer has internet access, and that neither a filter nor a cookie blocker stops stackblitz.com.",
+            msg("stackblitz.com has not answered for {seconds, plural, one {# second} other {# seconds}}.", {
+                seconds: START_LIMIT / 1000,
+            }),
+            msg(
+                "Check that this computer has internet access, and that neither a filter nor a cookie blocker stops stackblitz.com.",
+            ),
         );
     try {
         return await limited(start, { milliseconds: START_LIMIT, late });
@@ -33,8 +42,8 @@ export async function openWebContainer(): Promise<Laptop> {
         throw asDrydockError(
             thrown,
             "laptop.not-started",
-            "Node.js did not start in this browser.",
-            "Reload the page.",
+            msg("Node.js did not start in this browser."),
+            msg("Reload the page."),
         );
     }
 }
