@@ -4,7 +4,14 @@ import { join } from "node:path";
 import { DrydockError } from "../shared/errors";
 import { isPublishedBeside } from "../course/format/markdown/markdown";
 import { LIMITS } from "../course/format/read/limits";
-import { isIgnored, isInTree, isParsedName, lessonFolderOf, standardPath } from "../course/format/read/names";
+import {
+    isIgnored,
+    isInTree,
+    isParsedName,
+    isTranslationName,
+    lessonFolderOf,
+    standardPath,
+} from "../course/format/read/names";
 
 export interface ListedFile {
     /** Below the folder, with "/" between its parts. */
@@ -24,7 +31,11 @@ export async function listCourse(folder: string, shown = folder): Promise<Listed
     const isUsable = (path: string): boolean => {
         const [part, lesson, ...rest] = standardPath(path).split("/");
         const own = rest.join("/");
-        return isParsedName(path) || (lessons.has(`${part}/${lesson}`) && (isInTree(own) || isPublishedBeside(own)));
+        return (
+            isParsedName(path) ||
+            isTranslationName(path) ||
+            (lessons.has(`${part}/${lesson}`) && (isInTree(own) || isPublishedBeside(own)))
+        );
     };
     async function walk(above: string, depth: number): Promise<void> {
         const isNeeded = depth === 0 || isUsable(`${above}file`) || (depth < 3 && /(^|\/)\d\d-[^/]*\/$/.test(above));

@@ -2,7 +2,14 @@
 import type { FileContent } from "../../course/format/file-tree";
 import type { Problem } from "../../course/format/lesson";
 import { translatedFolders } from "../../course/format/translation/folders";
-import { entriesOf, languageTag, mistakeIn, poFiles, type PoFile } from "../../course/format/translation/po-files";
+import {
+    entriesOf,
+    languageTag,
+    malformedLines,
+    mistakeIn,
+    poFiles,
+    type PoFile,
+} from "../../course/format/translation/po-files";
 import { keyOf, sourceTexts } from "../../course/format/translation/source-texts";
 
 const UPDATE = "npm run drydock -- translate";
@@ -35,23 +42,19 @@ function copyNote(folder: string, path: string): Problem[] {
     ];
 }
 
-/** A comment, a keyword with its string, or a further string. */
-const PO_LINE = /^\s*(#.*|(msg(ctxt|id(_plural)?|str(\[\d+\])?)\s+)?"([^"\\]|\\.)*")?\s*$/;
-
 function problemsOf(file: string, { language, content }: PoFile, current: ReadonlySet<string>): Problem[] {
     const lines = content.split(/\r?\n/);
     if (language === undefined) {
         const message = "This file is not read, because its name is not a language tag.";
         return [{ file, line: 1, code: "lesson.bad-translation", message, advice: "Name it as in es.po or zh-CN.po." }];
     }
-    const malformed = lines.flatMap((text, index): Problem[] => {
-        if (PO_LINE.test(text)) return [];
-        const [message, advice] = [
-            "This line is not in the PO format.",
-            'Put the text in double quotes, and write a quote in it as \\".',
-        ];
-        return [{ file, line: index + 1, code: "lesson.bad-translation", message, advice }];
-    });
+    const malformed = malformedLines(content).map(line => ({
+        file,
+        line,
+        code: "lesson.bad-translation",
+        message: "This line is not in the PO format.",
+        advice: 'Put the text in double quotes, and write a quote in it as \\".',
+    }));
     if (malformed.length > 0) return malformed;
     return entriesWithLines(lines).flatMap(({ line, ...entry }): Problem[] => {
         if (entry.fuzzy || !current.has(keyOf(entry)))

@@ -7,8 +7,15 @@ import { chooseFrom, readCourses } from "../../authoring/course-folder";
 import { CourseFiles } from "../../course/format/read/course-files";
 import { translatedFolders } from "../../course/format/translation/folders";
 import { TRANSLATIONS } from "../../course/format/translation/paths";
-import { languageTag, poFiles, shownEntries, updatedPo } from "../../course/format/translation/po-files";
+import {
+    languageTag,
+    malformedLines,
+    poFiles,
+    shownEntries,
+    updatedPo,
+} from "../../course/format/translation/po-files";
 import { sourceTexts } from "../../course/format/translation/source-texts";
+import { DrydockError } from "../../shared/errors";
 import { usage } from "../../shared/node/usage";
 import type { Command } from "../command";
 
@@ -49,9 +56,17 @@ until somebody has corrected it.
                 if (sources.length === 0) continue;
                 const before = poFiles(own).find(one => one.language === language);
                 const path = `${folder}/${before?.path ?? `${TRANSLATIONS}/${language}.po`}`.slice("lessons/".length);
+                const [line] = malformedLines(before?.content ?? "");
+                if (line !== undefined)
+                    throw new DrydockError(
+                        "translate.malformed",
+                        `${course.shown}/${path}:${line} is not in the PO format, so updating the file would lose text.`,
+                        "Correct that line, then run the command again.",
+                    );
                 const content = updatedPo(before?.content ?? "", language, sources, nearest);
                 await mkdir(dirname(join(course.folder, path)), { recursive: true });
-                await writeFile(join(course.folder, path), content);
+                // a file that was not read, such as a symbolic link, must not be replaced
+                await writeFile(join(course.folder, path), content, { flag: before ? "w" : "wx" });
                 console.log(
                     `${course.shown}/${path}: ${shownEntries(content, sources).length} of ${sources.length} translated`,
                 );

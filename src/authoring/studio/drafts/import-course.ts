@@ -7,7 +7,7 @@ import { readPackage } from "../../../course/format/packaging/course-package";
 import { readPacked } from "../../../course/format/packaging/packed-course";
 import { publishedFiles, type LoadFile } from "../../../course/format/packaging/published-files";
 import { SizeLimits } from "../../../course/format/read/limits";
-import { isIgnored, isInTree, isParsedName, standardPath } from "../../../course/format/read/names";
+import { isIgnored, isInTree, isParsedName, isTranslationName, standardPath } from "../../../course/format/read/names";
 import { removeInYaml } from "../../../course/format/yaml/edit-yaml";
 import { writeYaml } from "../../../course/format/yaml/write-yaml";
 import type { Incoming } from "../../../course/workspace/transfer/incoming";
@@ -31,7 +31,13 @@ const LARGEST_UNUSED = 1_000_000;
 
 export function isWorthReading(path: string, size: number): boolean {
     const own = standardPath(path).split("/").slice(2).join("/");
-    return size <= LARGEST_UNUSED || isParsedName(path) || isInTree(own) || isPublishedBeside(own);
+    return (
+        size <= LARGEST_UNUSED ||
+        isParsedName(path) ||
+        isTranslationName(path) ||
+        isInTree(own) ||
+        isPublishedBeside(own)
+    );
 }
 
 /** A zip or a packed course, whatever it is called. */

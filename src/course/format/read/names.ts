@@ -54,6 +54,9 @@ export function isParsedName(path: string): boolean {
     return PARSED[names.length - 1]?.includes(plainName(names.at(-1)!)) ?? false;
 }
 
+/** A PO file of the course, a part or a lesson. */
+export const isTranslationName = (path: string): boolean => /^([^/]+\/){0,2}translations\/[^/]+\.po$/i.test(path);
+
 /** `path`: in a lesson's folder. */
 export const isInTree = (path: string): boolean => TREES.some(tree => path.startsWith(`${tree}/`));
 

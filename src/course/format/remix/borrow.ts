@@ -1,4 +1,8 @@
 /** Adds to a remix the lessons that its parts list, with its changes, and the terms that they link to. */
+import { translatedFolders } from "../translation/folders";
+import { TRANSLATIONS } from "../translation/paths";
+import { sourceTexts } from "../translation/source-texts";
+import { poFiles, shownEntries, writeEntries } from "../translation/po-files";
 import { suggestion } from "../../../shared/text/closest";
 import { textOf, type FileContent } from "../file-tree";
 import { readGlossary } from "../glossary/read-glossary";
@@ -179,5 +183,15 @@ function borrowTerms(files: CourseFiles, source: Files): void {
     );
     const terms = linkedTerms(others, texts);
     // at the end, so that the author's own lines keep their numbers
-    if (terms.length > 0) files.set(GLOSSARY, `${textOf(files.get(GLOSSARY))}\n${writeGlossary(terms)}`);
+    if (terms.length === 0) return;
+    files.set(GLOSSARY, `${textOf(files.get(GLOSSARY))}\n${writeGlossary(terms)}`);
+    // a remix that has its own translation gets these terms into it with `translate`
+    const translated = poFiles(translatedFolders(files).get("lessons")!).map(({ language }) => language);
+    const sources = sourceTexts(new Map([["glossary.yaml", writeGlossary(terms)]]));
+    const found = [...translatedFolders(source)].flatMap(([, own]) => (own.has("glossary.yaml") ? poFiles(own) : []));
+    for (const language of new Set(found.map(one => one.language))) {
+        if (language === undefined || translated.includes(language)) continue;
+        const entries = found.flatMap(one => (one.language === language ? shownEntries(one.content, sources) : []));
+        files.set(`lessons/${TRANSLATIONS}/${language}.po`, writeEntries(language, entries));
+    }
 }

@@ -41,6 +41,13 @@ export const poFiles = (files: Files): PoFile[] =>
         return name === undefined ? [] : { path, language: languageTag(name), content: decodeFile(content).text };
     });
 
+/** A comment, a keyword with its string, or a further string. */
+const PO_LINE = /^\s*(#.*|(msg(ctxt|id(_plural)?|str(\[\d+\])?)\s+)?"([^"\\]|\\.)*")?\s*$/;
+
+/** From 1. The parser skips such lines without a word. */
+export const malformedLines = (content: string): number[] =>
+    content.split(/\r?\n/).flatMap((text, index) => (PO_LINE.test(text) ? [] : index + 1));
+
 const sourceOf = ({ msgid, msgctxt }: PoItem): Omit<Entry, "translation"> => ({
     text: unwrapped(msgid),
     ...(msgctxt !== null && { context: msgctxt }),
