@@ -13,17 +13,17 @@ repair:
             log=$(sh update.sh 2>&1 </dev/null)
             [ "$(docker inspect -f '{{.State.Running}}' guestbook 2>/dev/null)" = true ] && return
             echo "$log"
-            fail "$1, no container called guestbook is running."
+            fail "$1"
           }
           # The running container may be from before the student's last edit.
-          update "After update.sh"
+          update "After update.sh, no container called guestbook is running."
           [ "$(docker exec guestbook cat /app/guestbook 2>/dev/null)" = "$(printf %s "$original")" ] ||
             fail "The program /app/guestbook in the container is missing or has been changed."
           entry="Check $(cut -c 1-8 /proc/sys/kernel/random/uuid)"
           said=$(book add "$entry") || { echo "$said"; fail "The guest book can't store an entry."; }
           trap 'book remove "$entry" >/dev/null' EXIT
           docker rm -f guestbook >/dev/null
-          update "After docker rm -f and update.sh"
+          update "After docker rm -f and update.sh, no container called guestbook is running."
           book list | grep -qxF "$entry" || fail "The check added an entry, removed the container and ran update.sh. The entry is gone."
   wrong:
     - name: the entries copied from the old container to the new one

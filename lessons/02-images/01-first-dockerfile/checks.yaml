@@ -133,14 +133,13 @@ copy:
         name: the greeting of the image's own app.py in the log of python-container
         reads: true
         run: |
-          again='remove the container with `docker rm python-container`, and run it again'
           set -- $(docker inspect -f '{{.Image}} {{len .Mounts}} {{.Path}} {{.Args}}' python-container 2>/dev/null)
           test $# -gt 0 || { echo "There is no container named python-container yet."; exit 1; }
-          test "$1" = "$(docker image inspect -f '{{.Id}}' my-python-app)" || { echo "python-container wasn't created from the current image my-python-app: $again."; exit 1; }
-          test "$2" = 0 || { echo "python-container gets files from a mount, but the program has to be in the image. Build the image, $again without -v."; exit 1; }
-          case $* in *app.py*) ;; *) echo "python-container didn't run app.py. Let the image's CMD start it: $again."; exit 1 ;; esac
-          docker diff python-container | grep -q 'app\.py$' && { echo "app.py was copied into python-container, but it has to be in the image. Build the image, $again."; exit 1; }
-          docker logs python-container 2>&1 | grep -qF 'Hello from Docker!' || { echo "python-container didn't print \"Hello from Docker!\". Restore the original app.py, build the image, $again."; exit 1; }
+          test "$1" = "$(docker image inspect -f '{{.Id}}' my-python-app)" || { echo "python-container wasn't created from the current image my-python-app: remove the container with \`docker rm python-container\`, and run it again."; exit 1; }
+          test "$2" = 0 || { echo "python-container gets files from a mount, but the program has to be in the image. Build the image, remove the container with \`docker rm python-container\`, and run it again without -v."; exit 1; }
+          case $* in *app.py*) ;; *) echo "python-container didn't run app.py. Let the image's CMD start it: remove the container with \`docker rm python-container\`, and run it again."; exit 1 ;; esac
+          docker diff python-container | grep -q 'app\.py$' && { echo "app.py was copied into python-container, but it has to be in the image. Build the image, remove the container with \`docker rm python-container\`, and run it again."; exit 1; }
+          docker logs python-container 2>&1 | grep -qF 'Hello from Docker!' || { echo "python-container didn't print \"Hello from Docker!\". Restore the original app.py, build the image, remove the container with \`docker rm python-container\`, and run it again."; exit 1; }
   why:
     container.missing: "No container is named python-container yet. Complete the Dockerfile, build the image again, and run it with that name."
     container.wrong-exit-code: "python-container exited with an error, which `docker logs python-container` shows. If Python can't open app.py, the file isn't in the image's /app. Fix the Dockerfile, rebuild, remove the container with `docker rm python-container`, and run it again."
@@ -204,14 +203,13 @@ change:
         name: the greeting of the image's own app.py in the log of evening
         reads: true
         run: |
-          again='remove the container with `docker rm evening`, and run it again'
           set -- $(docker inspect -f '{{.Image}} {{len .Mounts}} {{.Path}} {{.Args}}' evening 2>/dev/null)
           test $# -gt 0 || { echo "There is no container named evening yet."; exit 1; }
-          test "$1" = "$(docker image inspect -f '{{.Id}}' my-python-app)" || { echo "evening wasn't created from the current image my-python-app: $again."; exit 1; }
-          test "$2" = 0 || { echo "evening gets files from a mount, but the program has to be in the image. Build the image, $again without -v."; exit 1; }
-          case $* in *app.py*) ;; *) echo "evening didn't run app.py. Let the image's CMD start it: $again."; exit 1 ;; esac
-          docker diff evening | grep -q 'app\.py$' && { echo "app.py was changed in the container evening, but it has to be in the image. Build the image, $again."; exit 1; }
-          docker logs evening 2>&1 | grep -qF 'Good evening!' || { echo "evening didn't print \"Good evening!\". The image contains app.py as it was when you built it. Save the new text, build the image, $again."; exit 1; }
+          test "$1" = "$(docker image inspect -f '{{.Id}}' my-python-app)" || { echo "evening wasn't created from the current image my-python-app: remove the container with \`docker rm evening\`, and run it again."; exit 1; }
+          test "$2" = 0 || { echo "evening gets files from a mount, but the program has to be in the image. Build the image, remove the container with \`docker rm evening\`, and run it again without -v."; exit 1; }
+          case $* in *app.py*) ;; *) echo "evening didn't run app.py. Let the image's CMD start it: remove the container with \`docker rm evening\`, and run it again."; exit 1 ;; esac
+          docker diff evening | grep -q 'app\.py$' && { echo "app.py was changed in the container evening, but it has to be in the image. Build the image, remove the container with \`docker rm evening\`, and run it again."; exit 1; }
+          docker logs evening 2>&1 | grep -qF 'Good evening!' || { echo "evening didn't print \"Good evening!\". The image contains app.py as it was when you built it. Save the new text, build the image, remove the container with \`docker rm evening\`, and run it again."; exit 1; }
   why:
     container.missing: "No container is named evening yet. Get the new text into the image, then run it with that name."
   observe:

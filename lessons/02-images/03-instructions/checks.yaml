@@ -55,7 +55,7 @@ swallowed:
         shell: ["A shell got it, and did not pass it on"]
         unknown: ["ticket.sh does not know it"]
       review:
-        ask: "A Dockerfile has `ENTRYPOINT sh ticket.sh`, in the shell form, and `CMD [\"adult\"]`. With `docker run ticket child`, the script gets no argument. What happened to child?"
+        ask: "A Dockerfile has `ENTRYPOINT sh ticket.sh`, in the shell form, and `CMD [\"adult\"]`. With `docker run tickets child`, the script gets no argument. What happened to child?"
         explain: "The shell form runs `/bin/sh -c` with a fixed command line, so further arguments go to that shell. The exec form passes them to your program."
   expect:
     - command: { ran: "docker run tickets child" }

@@ -12,9 +12,9 @@ repair:
           prints() {
             wanted=$1 how=$2
             shift 2
-            said=$(docker run --rm --name "$SCRATCH" "$@" "$SCRATCH" 2>&1) || { echo "$said"; fail "$how, the container fails."; }
+            said=$(docker run --rm --name "$SCRATCH" "$@" "$SCRATCH" 2>&1) || { echo "$said"; fail "With \`$how\`, the container fails."; }
             echo "$said" | grep -qF "$probe" || { echo "$said"; fail "The container doesn't run the program banner."; }
-            echo "$said" | grep -qxF "Release $wanted" || { echo "$said" | grep -vF "$probe"; fail "$how, the image doesn't print that release."; }
+            echo "$said" | grep -qxF "Release $wanted" || { echo "$said" | grep -vF "$probe"; fail "With \`$how\`, the image doesn't print that release."; }
           }
           [ "$(cat banner 2>/dev/null)" = "$(printf %s "$original")" ] || fail "The file banner is missing or has been changed."
           # The mark shows that the output comes from this program.
@@ -22,8 +22,8 @@ repair:
           printf '\necho %s\n' "$probe" >> banner
           release=7.$(shuf -i 100-999 -n 1)
           log=$(docker build -q --build-arg "RELEASE=$release" -t "$SCRATCH" . 2>&1) || { echo "$log"; fail "The image doesn't build."; }
-          prints "$release" "Built with RELEASE=$release"
-          prints "preview-$release" "Run with -e RELEASE=preview-$release" -e "RELEASE=preview-$release"
+          prints "$release" "docker build --build-arg RELEASE=$release"
+          prints "preview-$release" "docker run -e RELEASE=preview-$release" -e "RELEASE=preview-$release"
   wrong:
     - name: the release written into the Dockerfile
       run: ["cp Dockerfile /tmp/Dockerfile", "echo 'ENV RELEASE=3.{{release}}' >> Dockerfile"]

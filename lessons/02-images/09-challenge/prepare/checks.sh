@@ -46,13 +46,12 @@ build() {
 # Runs the image $1 for the pier $2, or with no argument, and requires that pier's sailings and no others.
 print_board() {
     pier=${2:-$home_pier}
-    how="Run with no arguments"
-    [ $# -eq 1 ] || how="Run with the argument $2"
-    board=$(docker run --rm --name "$SCRATCH" "$@" 2>&1) || fail_with_board "$how, the container fails."
-    shows "Line $line, edition " || fail_with_board "$how, the image does not print the board of line $line."
+    how="docker run IMAGE${2:+ $2}"
+    board=$(docker run --rm --name "$SCRATCH" "$@" 2>&1) || fail_with_board "With \`$how\`, the container fails."
+    shows "Line $line, edition " || fail_with_board "With \`$how\`, the image does not print the board of line $line."
     missing=$(echo "$timetable" | grep "^pier $pier " | grep -vxF -- "$board")
     others=$(echo "$board" | grep '^pier ' | grep -v "^pier $pier ")
-    [ -z "$missing$others" ] || fail_with_board "$how, the image does not print the sailings from pier $pier alone."
+    [ -z "$missing$others" ] || fail_with_board "With \`$how\`, the image does not print the sailings from pier $pier alone."
 }
 
 # As print_board, for the image that was built after renew_files.

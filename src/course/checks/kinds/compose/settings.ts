@@ -271,7 +271,7 @@ function restartProblem(
                   ),
               )
             : msg(
-                  "The service {service} is restarted when it exits (`restart: {policy}`), which it should not have in this step. Remove `restart` in the compose file, then run `docker compose up -d` again.",
+                  "The service {service} is restarted when it exits (`restart: {policy}`), but it should not be in this step. Remove `restart` in the compose file, then run `docker compose up -d` again.",
                   { service, policy: restartPolicy },
               ),
         expected: restarts ? msg("a restart policy") : msg("no restart policy"),
