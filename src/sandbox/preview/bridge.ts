@@ -8,6 +8,7 @@ import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { type Readable, Store } from "../../shared/state/store";
 import { siteUrl } from "../../shared/browser/site";
 import { msg } from "../../shared/i18n/message";
+import { t } from "../../shared/i18n/translate";
 import type { GuestPorts } from "./ask";
 import { CookieJar } from "./cookies";
 import { DocumentLinks } from "./document-links";
@@ -217,7 +218,7 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     const build = () => {
         const frame = document.createElement("iframe");
         frame.hidden = true;
-        frame.title = "Preview's service worker";
+        frame.title = t("Preview's service worker");
         frame.setAttribute("sandbox", "allow-scripts allow-same-origin");
         const here = origin();
         frame.src = bridgeAddress(here, session);

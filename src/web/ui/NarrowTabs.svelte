@@ -55,13 +55,16 @@
     }
     button {
         display: grid;
+        align-content: start;
         justify-items: center;
         gap: 2px;
-        padding: 7px 0 6px;
+        padding: 7px 2px 6px;
         border: 0;
         background: none;
         color: var(--ink-3);
         font-size: min(var(--text-xs), 2.8vw); /* seven names in a row */
+        overflow-wrap: anywhere;
+        hyphens: auto;
         cursor: pointer;
     }
     button.active {

@@ -42,7 +42,8 @@
         <span class="space"></span>
         {#if inClass}<inClass.Tools />{/if}
         <button class="button search" onclick={() => (search.shown = true)} aria-keyshortcuts="/">
-            <Search size={14} aria-hidden="true" />{t("Search", undefined, "button")} <kbd aria-hidden="true">/</kbd>
+            <Search size={14} aria-hidden="true" /><span>{t("Search", undefined, "button")}</span>
+            <kbd aria-hidden="true">/</kbd>
         </button>
         <OfflineButton />
         <LanguageButton />
@@ -127,9 +128,17 @@
             display: none;
         }
     }
-    @media (max-width: 379px) {
+    @media (max-width: 519px) {
         header {
             gap: 2px;
+        }
+        /* the icon is enough, and screen readers keep the name */
+        .search span {
+            position: absolute;
+            width: 1px;
+            height: 1px;
+            overflow: hidden;
+            clip-path: inset(50%);
         }
         .brand span {
             display: none;

@@ -28,7 +28,7 @@
             </p>
             <details>
                 <summary>{t("Details")}</summary>
-                <ol>
+                <ol lang="en" translate="no">
                     {#each chain(state.error) as line, index (index)}<li>{line}</li>{/each}
                 </ol>
             </details>
