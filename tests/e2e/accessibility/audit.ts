@@ -21,7 +21,7 @@ export async function audit(page: Page, state: string): Promise<void> {
 }
 
 /** Controls and text beyond the window's sides. Only tables, rows of tabs and code may scroll sideways. */
-function cutOff(): string[] {
+export function cutOff(): string[] {
     return [...document.querySelectorAll("a, button, input, select, h1, h2, p")]
         .filter(element => {
             const { left, right, width } = element.getBoundingClientRect();
