@@ -1,6 +1,6 @@
 /** Translations that students do not get: stale ones, and those that change more than words. */
-import type { FileContent } from "../../course/format/file-tree";
 import type { Problem } from "../../course/format/lesson";
+import type { CourseFiles } from "../../course/format/read/course-files";
 import { translatedFolders } from "../../course/format/translation/folders";
 import {
     entriesOf,
@@ -14,8 +14,10 @@ import { keyOf, sourceTexts } from "../../course/format/translation/source-texts
 
 const UPDATE = "npm run drydock -- translate";
 
-export function translationProblems(files: ReadonlyMap<string, FileContent>): Problem[] {
+export function translationProblems(files: CourseFiles): Problem[] {
     return [...translatedFolders(files)].flatMap(([folder, own]) => {
+        // a remix cannot correct another course's translations, and leaves out some of their sources on purpose
+        if (files.originOf(folder)) return [];
         const found = poFiles(own);
         const current = new Set(found.length > 0 ? sourceTexts(own).map(keyOf) : []);
         return [
