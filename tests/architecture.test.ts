@@ -41,6 +41,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "course/project": [
         "course/runner",
+        "course/checks",
         "course/workspace",
         "course/format",
         "sandbox/internet",
@@ -243,7 +244,14 @@ const allowed: Record<string, readonly string[]> = {
         "shared/storage",
         "shared",
     ],
-    "classroom/scorm/package": ["classroom/scorm", "hosting/site", "course/format", "shared/node", "shared"],
+    "classroom/scorm/package": [
+        "classroom/scorm",
+        "hosting/site",
+        "hosting/server",
+        "course/format",
+        "shared/node",
+        "shared",
+    ],
     "web/offline": ["hosting/site", "course/format", "sandbox/internet", "machine", "shared"],
     "web/embed": ["shared"],
     "web/ui": [

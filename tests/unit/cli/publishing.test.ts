@@ -62,9 +62,9 @@ test("a site of one's own course has none of Drydock's lessons, packs and checkp
     expect(content.withoutCheckpoints).toEqual(expect.arrayContaining(["containers-data", "cluster-swarm"]));
     expect([...content.courses!.get("mine")!.keys()].sort()).toEqual([
         `${SECOND}.json`,
+        ...["es.json", "es/views.svg", "zh-CN.json", "zh-CN/views.svg"].map(path => `${SECOND}/translations/${path}`),
         `${SECOND}/views.svg`,
-        "index.json",
-        "search.json",
+        ...["index", "search"].flatMap(name => [`${name}.es.json`, `${name}.json`, `${name}.zh-CN.json`]),
     ]);
 });
 

@@ -35,7 +35,7 @@ describe("advice at a command line", () => {
         const wrong = files
             .filter(file => !onlyInThePage.some(part => file.startsWith(part)))
             .flatMap(file => {
-                const text = readFileSync(join(source, file), "utf8").replace(/page:\s*"[^"]*"/g, "");
+                const text = readFileSync(join(source, file), "utf8").replace(/page:\s*(msg\(\s*)?"[^"]*"/g, "");
                 return [...text.matchAll(/"[^"\n]*(?:reload the page|restart the machine)[^"\n]*"/gi)].map(
                     ([advice]) => `${file}: ${advice} belongs into adviceFor({ page, commandLine })`,
                 );

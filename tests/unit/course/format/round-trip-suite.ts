@@ -22,12 +22,17 @@ export function roundTripSuite(own: ReadonlyMap<string, FileContent>): void {
         expect(lessons.length).toBeGreaterThan(1);
         for (const lesson of lessons) {
             const stored = readPacked(JSON.parse(packed.files.get(lessonPath(lesson.id)) as string));
-            const { steps, ...rest } = shuffleChoices(lesson, "somebody");
+            const { steps, samples: _samples, ...rest } = shuffleChoices(lesson, "somebody");
+            const isWithheld = lesson.challenge ?? lesson.project;
             expect(unpackLesson(stored, checkKinds, "somebody")).toEqual({
                 ...rest,
-                steps: lesson.challenge ? steps.map(unsolved) : steps,
-                ...(lesson.challenge && { solution: {}, withheld: expect.any(Object) }),
+                ...(lesson.project && { samples: [] }),
+                steps: isWithheld ? steps.map(unsolved) : steps,
+                ...(isWithheld && { solution: {}, withheld: expect.any(Object) }),
                 ...(stored.terms && { terms: stored.terms }),
+                ...(stored.translations && {
+                    translations: { languages: stored.translations, variables: expect.any(Map) },
+                }),
                 language: "en",
                 practice: lesson.drill === true,
             });
@@ -45,7 +50,17 @@ export function roundTripSuite(own: ReadonlyMap<string, FileContent>): void {
         expect(lessonsIn(publication.files)).toEqual(
             lessonsIn(files).map(lesson => ({
                 ...lesson,
-                withheld: { files: usesFiles(lesson), compose: usesCompose(lesson), indexes: indexesUsedBy(lesson) },
+                ...(lesson.project && { samples: [] }),
+                withheld: {
+                    files: usesFiles(lesson),
+                    compose: usesCompose(lesson),
+                    indexes: indexesUsedBy(lesson),
+                    ...(lesson.project && {
+                        hiddenItems: lesson.steps.flatMap(({ id, points, hiddenItem }) =>
+                            hiddenItem ? { id, points } : [],
+                        ),
+                    }),
+                },
                 solution: {},
                 steps: lesson.steps.map(unsolved),
             })),

@@ -1,7 +1,14 @@
 import type { Step } from "../../../../src/course/format/lesson";
 
 /** The step as a lesson with a withheld solution has it. */
-export const unsolved = ({ wrong: _wrong, accepts: _accepts, hidden: _hidden, observe, ...step }: Step): Step => ({
+export const unsolved = ({
+    wrong: _wrong,
+    accepts: _accepts,
+    hidden: _hidden,
+    revealed: _revealed,
+    observe,
+    ...step
+}: Step): Step => ({
     ...step,
     solve: [],
     ...(observe && {

@@ -39,8 +39,10 @@ describe("a lesson's questions", () => {
     test("count a part of the right choices as wrong, and no answer or no number as no attempt", async () => {
         const [side, number, kept] = await reviewQuestions(lesson);
         expect(await judge(kept!, "Its image")).toEqual({ outcome: "failed" });
-        expect(await judge(side!, "")).toEqual({ retry: "Select an answer first." });
-        expect(await judge(number!, "many")).toEqual({ retry: expect.stringContaining("a single number") as string });
+        expect(await judge(side!, "")).toEqual({ retry: { id: "Select an answer first." } });
+        expect(await judge(number!, "many")).toEqual({
+            retry: { id: expect.stringContaining("a single number") as string },
+        });
     });
 
     test.each<[FirstAnswers, string[]]>([

@@ -54,7 +54,9 @@ const readDebs = (files: readonly string[]): Promise<Deb[]> => Promise.all(files
 const installing = Object.keys(lock.debian.images).filter(
     name =>
         name in recipes &&
-        /\binstall(Packages|Without)\(/.test(readFileSync(join(BUILDER, `recipes/${name}.ts`), "utf8")),
+        /\binstall(Packages|Without)\(/.test(
+            readFileSync(join(BUILDER, `recipes/${name.replace(/-fpm$/, "")}.ts`), "utf8"),
+        ),
 );
 
 async function allEffects(): Promise<Effects> {
@@ -109,7 +111,9 @@ describe.runIf(process.getuid?.() === 0 && process.arch === "x64")("as root", ()
     });
 
     test.each(installing)("the packages of %s are installed as apt installs them", async name => {
-        const { LEFT_OUT = [] } = (await import(join(BUILDER, `recipes/${name}.ts`))) as { LEFT_OUT?: string[] };
+        const { LEFT_OUT = [] } = (await import(join(BUILDER, `recipes/${name.replace(/-fpm$/, "")}.ts`))) as {
+            LEFT_OUT?: string[];
+        };
         const files = await debian.files(lock.debian.images[name]!);
         const script = LEFT_OUT.length > 0 ? `${INSTALL}; ${purge(LEFT_OUT)}` : INSTALL;
         const ours = roots.base.clone();
