@@ -42,7 +42,7 @@
     <p><a href={addressOfPage("course", course.id)}>{t("Course overview")}</a></p>
 {:else}
     {#key ids}<Loaded waiting={msg("Loading the handout…")} failed={msg("Could not load the handout")} {load}>
-            {#snippet children(sources)}
+            {#snippet children(sources: Lesson[])}
                 {@const lessons = sources.map(lesson => lessonTranslations.shown(lesson))}
                 {@const commands = cheatSheetOf(lessons, part.cheatSheet)}
                 {@const terms = termsOf(lessons)}
