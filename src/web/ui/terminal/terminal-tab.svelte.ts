@@ -2,7 +2,7 @@
 import type { ShellMemory } from "../../../machine/agent/shell";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { Signal } from "../../../shared/state/store";
-import { DrydockError, isAbort, messageOf } from "../../../shared/errors";
+import { DrydockError, isAbort, textOf } from "../../../shared/errors";
 import { secureContext } from "../../../shared/browser/secure-context";
 import type { Host } from "../../../shared/domain/hosts";
 import { msg } from "../../../shared/i18n/message";
@@ -18,7 +18,7 @@ import { Watched } from "../common/watched.svelte";
 import type { Sandbox, SandboxState, TerminalShell } from "../sandbox";
 import type { Found } from "./found";
 import { withControl, type TouchKey } from "./keys";
-import { newShell, TIDY, type NewShell } from "./new-shell";
+import { dimLine, newShell, type NewShell } from "./new-shell";
 import { Outbox } from "./outbox.svelte";
 import { placeOfTerminal } from "./places";
 import { pump } from "./flow-control/pump";
@@ -295,12 +295,24 @@ export class TerminalTab {
             const code = await shell.exit;
             if (signal.aborted) return;
             screen.write(
-                `${TIDY}\r\n\x1b[2mThe shell has exited${code === 0 ? "" : ` with status ${code}`}. Press Enter for a new one.\x1b[0m\r\n`,
+                dimLine(
+                    code === 0
+                        ? msg("The shell has exited. Press Enter for a new one.")
+                        : msg("The shell has exited with status {code}. Press Enter for a new one.", { code }),
+                ),
             );
         } catch (thrown) {
             if (signal.aborted || isAbort(thrown)) return;
             this.#screen?.write(
-                `${TIDY}\r\n\x1b[2m${this.#shell ? "The connection to the shell was lost" : "No shell could be opened"}: ${messageOf(thrown)} Press Enter for a new shell.\x1b[0m\r\n`,
+                dimLine(
+                    this.#shell
+                        ? msg("The connection to the shell was lost: {reason} Press Enter for a new shell.", {
+                              reason: textOf(thrown),
+                          })
+                        : msg("No shell could be opened: {reason} Press Enter for a new shell.", {
+                              reason: textOf(thrown),
+                          }),
+                ),
             );
         }
         this.#shell = undefined;
