@@ -10,6 +10,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { pageHtml, pages, type OwnPage } from "../../../src/sandbox/preview/error-pages/pages";
 import { workerPages } from "../../../src/sandbox/preview/error-pages/worker-pages";
 import { inEnglish } from "../../../src/shared/i18n/translate";
+import { catalogs } from "../../../src/hosting/server/catalog-build";
 import { viteEmbed } from "../../../src/shared/node/embed-plugins";
 import { root } from "../../../src/shared/node/project";
 import { violations } from "../../browser/axe";
@@ -29,7 +30,7 @@ beforeAll(async () => {
         configFile: false,
         logLevel: "error",
         root: join(root, "tests/unit/web/ui/samples"),
-        plugins: [svelte(), viteEmbed()],
+        plugins: [svelte(), viteEmbed(), catalogs()],
         // no sample opens the editor, which would take most of the build's time
         build: { outDir, minify: false, rolldownOptions: { external: /^\.\/(monaco-\w+|surface)$/ } },
         preview: { host: "127.0.0.1", port: 0 },
