@@ -132,18 +132,21 @@ const explanations: { [code in Code]?: Explain } = {
               ),
     "compose.restarting": (service, { exitCode }, { excerpt }) =>
         sentences(
-            msg(
-                "The service {service} keeps restarting: it exits with code {code} each time. Its last lines of output are below.",
-                { service, code: exitCode },
-            ),
+            msg("The service {service} keeps restarting: it exits with code {code} each time.", {
+                service,
+                code: exitCode,
+            }),
+            excerpt && msg("Its last lines of output are below."),
             adviceFromLog(excerpt ?? "") || AGAIN,
         ),
     "compose.wrong-exit-code": (service, { exitCode }, problem) =>
         sentences(
-            msg(
-                "The service {service} exited with code {code}, but this step asks for {expected}. Its last lines of output are below.",
-                { service, code: exitCode, expected: textsOf(problem).expected },
-            ),
+            msg("The service {service} exited with code {code}, but this step asks for {expected}.", {
+                service,
+                code: exitCode,
+                expected: textsOf(problem).expected,
+            }),
+            problem.excerpt && msg("Its last lines of output are below."),
             AGAIN,
         ),
     "compose.running": service =>

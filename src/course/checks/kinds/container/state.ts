@@ -54,16 +54,21 @@ export async function stateProblem(
             expected: wanted.state,
             found: state,
         });
-    if (wanted.exitCode !== undefined && details.exitCode !== wanted.exitCode)
+    if (wanted.exitCode !== undefined && details.exitCode !== wanted.exitCode) {
+        const log = await logOf(context, details.id);
         return fail("container.wrong-exit-code", {
-            message: msg(
-                "The container {container} exited with code {code}, but this step asks for {wanted}. Remove it, and run one whose command exits with {wanted}. Its last lines of output are below.",
-                { container: name, code: details.exitCode, wanted: wanted.exitCode },
+            message: sentences(
+                msg(
+                    "The container {container} exited with code {code}, but this step asks for {wanted}. Remove it, and run one whose command exits with {wanted}.",
+                    { container: name, code: details.exitCode, wanted: wanted.exitCode },
+                ),
+                log !== "" && msg("Its last lines of output are below."),
             ),
             expected: msg("exit code {code}", { code: wanted.exitCode }),
             found: msg("exit code {code}", { code: details.exitCode }),
-            excerpt: await logOf(context, details.id),
+            excerpt: log,
         });
+    }
     return undefined;
 }
 
@@ -127,7 +132,7 @@ async function notRunning(details: ContainerDetails, context: CheckContext): Pro
                     container: name,
                     code: exitCode,
                 }),
-                msg("Its last lines of output are below."),
+                log !== "" && msg("Its last lines of output are below."),
                 adviceFromLog(log) ||
                     msg("Fix the error that they report, remove {container}, and run it again.", { container: name }),
             ),
