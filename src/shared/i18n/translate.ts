@@ -99,8 +99,20 @@ const listOptions: Record<List["type"], Intl.ListFormatOptions> = {
     commas: { type: "conjunction", style: "narrow" },
 };
 
+const BETWEEN_SCRIPTS = /^([!-~]\p{Script=Han}|\p{Script=Han}[!-~])$/u;
+
 function formatList({ items, type }: List, catalog: Catalog): string {
     // our English has no comma before "and"
     const language = catalog.language === "en" ? "en-GB" : catalog.language;
-    return new Intl.ListFormat(language, listOptions[type]).format(items.map(item => format(item, catalog)));
+    const parts = new Intl.ListFormat(language, listOptions[type]).formatToParts(
+        items.map(item => format(item, catalog)),
+    );
+    // Chinese sets Latin names apart from its "and" and "or"
+    return parts
+        .map(({ value }) => value)
+        .reduce(
+            (before, next) =>
+                BETWEEN_SCRIPTS.test(before.slice(-1) + next.charAt(0)) ? `${before} ${next}` : before + next,
+            "",
+        );
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import Sentence from "./Sentence.svelte";
     import { joinChoices, splitChoices } from "../../../shared/domain/several-choices";
     import { answerText } from "../../../shared/domain/choice-ids";
     import { msg } from "../../../shared/i18n/message";
@@ -100,7 +101,7 @@
                     >{/if}
             {:else}
                 <span
-                    >{questionOf(action.question)?.ask ?? action.question}
+                    ><Sentence text={questionOf(action.question)?.ask ?? action.question} />
                     <strong>{shownAnswer(action.question, action.text)}</strong></span
                 >
             {/if}

@@ -22,7 +22,7 @@ test("a stored message is read in the student's language, and by staff in Englis
         sentences(msg("Start {names}.", { names: list(["a", "b", "c"]) }), false, msg("Wait.")),
     );
     speak("zh-CN", { "Start {names}.": "启动 {names}。", "Wait.": "请稍候。" });
-    expect(translate(JSON.parse(stored))).toBe("启动 a、b和c。请稍候。");
+    expect(translate(JSON.parse(stored))).toBe("启动 a、b 和 c。请稍候。");
     expect(inEnglish(JSON.parse(stored))).toBe("Start a, b and c. Wait.");
 });
 
