@@ -32,7 +32,7 @@ beforeAll(async () => {
         root: join(root, "tests/unit/web/ui/samples"),
         plugins: [svelte(), viteEmbed(), catalogs()],
         // no sample opens the editor, which would take most of the build's time
-        build: { outDir, minify: false, rolldownOptions: { external: /^\.\/(monaco-\w+|surface)$/ } },
+        build: { outDir, minify: false, rolldownOptions: { external: /^\.\/(monaco-(?!messages)\w+|surface)$/ } },
         preview: { host: "127.0.0.1", port: 0 },
     };
     await build(config);
