@@ -1,6 +1,5 @@
 <script lang="ts">
     import { msg } from "../../../shared/i18n/message";
-    import { descriptionOf } from "../../../course/checks/outcome";
     import type { RunningCheck } from "../../../course/checks/runner/run";
     import Sentence from "./Sentence.svelte";
 
@@ -23,7 +22,7 @@
             text={msg("Checking {number} of {total}: {what}", {
                 number: shown.number,
                 total: shown.of,
-                what: descriptionOf(shown),
+                what: shown.description,
             })}
         />{/if}
 </p>

@@ -58,7 +58,8 @@
             source: from,
             target: to,
             data: { key, path },
-            domAttributes: { "aria-hidden": true, "aria-label": undefined, "aria-roledescription": undefined },
+            ariaLabel: "→", // in place of the library's English
+            domAttributes: { "aria-hidden": true, "aria-roledescription": undefined },
         })),
     );
 
