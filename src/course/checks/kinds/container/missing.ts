@@ -14,6 +14,7 @@ interface Wanted {
     image?: string | undefined;
     name?: string | undefined;
     state?: string | undefined;
+    publishes?: Record<string, number> | undefined;
 }
 
 export async function missing(wanted: Wanted, context: CheckContext): Promise<CheckResult> {
@@ -176,7 +177,7 @@ async function otherImage({ image }: Wanted, context: CheckContext): Promise<Che
     });
 }
 
-async function nothing({ image, name, state }: Wanted, context: CheckContext): Promise<CheckResult> {
+async function nothing({ image, name, state, publishes = {} }: Wanted, context: CheckContext): Promise<CheckResult> {
     const expected = aContainer(name, image ?? "");
     if (image !== undefined && !(await allImages(context)).some(one => one.tags.some(tag => sameImage(tag, image))))
         return fail("container.missing", {
@@ -195,7 +196,8 @@ async function nothing({ image, name, state }: Wanted, context: CheckContext): P
         });
     const last = lastCommand(context, /\bdocker\s+(container\s+)?run\b/);
     const failed = last !== undefined && last.code !== 0;
-    const command = `docker run${state === "running" ? " -d" : ""}${name === undefined ? "" : ` --name ${name}`} ${image ?? "IMAGE"}`;
+    const ports = Object.entries(publishes).map(([hostPort, containerPort]) => ` -p ${hostPort}:${containerPort}`);
+    const command = `docker run${state === "running" ? " -d" : ""}${name === undefined ? "" : ` --name ${name}`}${ports.join("")} ${image ?? "IMAGE"}`;
     const hint = failed
         ? sentences(
               msg("Your last `docker run` failed."),

@@ -43,7 +43,7 @@ describe("container", () => {
             "built but not run",
             { images: [image] },
             "container.missing",
-            "Create one with `docker run -d docker-flask:1.0`",
+            "Create one with `docker run -d -p 5000:5000 docker-flask:1.0`",
         ],
         [
             "the last run failed",
