@@ -52,7 +52,8 @@ recipe:
         name: an image whose containers start Python with app.py
         reads: true
         run: |
-          case $(docker image inspect -f '{{.Config.Entrypoint}} {{.Config.Cmd}}' my-python-app 2>/dev/null) in
+          starts=$(docker image inspect -f '{{.Config.Entrypoint}} {{.Config.Cmd}}' my-python-app 2>/dev/null) || { echo 'Once the image exists, the check also looks at its `CMD`.'; exit 1; }
+          case $starts in
             *python*app.py*) ;;
             *) echo 'my-python-app is not set up to run app.py. End the Dockerfile with `CMD ["python", "app.py"]`, save it, and build.'; exit 1 ;;
           esac

@@ -42,12 +42,12 @@ export function holdsImage({ repositories }: UnbuiltPack, ref: string): boolean 
 /** Resolves when the bundle has the pack. Rejects with a DrydockError that names the cause. */
 export type BuildPack = (pack: UnbuiltPack) => Promise<void>;
 
-export const notBuilt = ({ name, summary, leftOut }: UnbuiltPack): DrydockError =>
+export const notBuilt = ({ name, leftOut }: UnbuiltPack): DrydockError =>
     new DrydockError(
         "pack.not-built",
         leftOut
-            ? msg("The pack {name} ({summary}) is not on this site.", { name, summary })
-            : msg("The pack {name} ({summary}) is not built.", { name, summary }),
+            ? msg("The pack {name} is not on this site.", { name })
+            : msg("The pack {name} is not built.", { name }),
         leftOut
             ? msg("Whoever publishes the site can add it: {command}", { command: `drydock site --pack ${name}` })
             : msg("Whoever hosts Drydock can build it: {command}", {

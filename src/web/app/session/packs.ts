@@ -41,7 +41,7 @@ const IMAGE: Subject = { name: IMAGE_PACK, summary: "", repositories: [], title:
 
 const subjectOf = (pack: UnbuiltPack): Subject => ({
     ...pack,
-    title: pack.index === undefined ? pack.name : pack.summary,
+    title: pack.index === undefined ? pack.name : msg("the pack {name}", { name: pack.name }),
     holdsVm: false,
 });
 

@@ -108,7 +108,8 @@ async function run(spec: ContainerSpec, context: CheckContext): Promise<CheckRes
     if (direct.length >= (spec.count ?? 1)) fitting = direct;
     const names = fitting.map(one => one.name);
     if (spec.count === 0) {
-        if (fitting.length === 0) return pass(msg("There is {noContainer}.", { noContainer: inWords(spec) }));
+        if (fitting.length === 0)
+            return pass(msg("There is {noContainer}, as this step asks.", { noContainer: inWords(spec) }));
         const which = list(names);
         const force = fitting.some(one => one.state === "running" || one.state === "paused") ? " -f" : "";
         return fail("container.still-there", {
