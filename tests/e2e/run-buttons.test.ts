@@ -115,7 +115,7 @@ test("the Flask lesson", { timeout: WHOLE_LESSON }, async () => {
     });
     await take("Build the image", async () => {
         await run("Run docker build -t docker-flask:1.0 .");
-        await run("Run docker images");
+        await run("Run docker images --format table");
         await run(/^Run echo/, [0, 0]);
     });
     await take("Run it and open it", async () => {
