@@ -149,9 +149,11 @@ async function freedBy(folders: readonly string[]): Promise<Pick<Pruning, "chunk
     const namesLeft = new Map<number, number>();
     let bytes = 0;
     for (const folder of folders.filter(one => !one.endsWith(".part")))
-        for (const path of await filesIn(folder)) {
-            const { ino, nlink, blocks } = await stat(path);
-            namesLeft.set(ino, (namesLeft.get(ino) ?? nlink) - 1);
+        for (const path of [folder, ...(await filesIn(folder, { withFolders: true }))]) {
+            const found = await stat(path);
+            const { ino, nlink, blocks } = found;
+            // a folder's links are its subfolders, not other names
+            namesLeft.set(ino, found.isDirectory() ? 0 : (namesLeft.get(ino) ?? nlink) - 1);
             if (namesLeft.get(ino) === 0) bytes += blocks * 512;
         }
     const chunks: string[] = [];
@@ -170,7 +172,9 @@ async function freedBy(folders: readonly string[]): Promise<Pick<Pruning, "chunk
     return { chunks, bytes };
 }
 
-async function filesIn(folder: string): Promise<string[]> {
+async function filesIn(folder: string, { withFolders = false } = {}): Promise<string[]> {
     const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => []); // nothing built yet
-    return entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name));
+    return entries
+        .filter(entry => entry.isFile() || (withFolders && entry.isDirectory()))
+        .map(entry => join(entry.parentPath, entry.name));
 }
