@@ -102,7 +102,7 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
     const offeredRefs = [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
     const addedImages = bundleImagesStage(workshop, added, offeredRefs);
 
-    function planPack({ name, summary, index, images: own }: Pack): PlannedPack {
+    function planPack({ name, index, images: own }: Pack): PlannedPack {
         const parts = [
             ...(own.length > 0
                 ? [
@@ -127,7 +127,7 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
                       tags: pinnedRefsOf(image, inputs).map(ref => ref.slice(ref.indexOf(":") + 1)),
                   }));
         const packages = index === "pip" ? pipProjects(lock) : undefined;
-        return { stage: packStage(workshop, name, parts), unbuilt: { name, summary, index, packages, repositories } };
+        return { stage: packStage(workshop, name, parts), unbuilt: { name, index, packages, repositories } };
     }
     const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
 

@@ -96,9 +96,8 @@ async function lacking(folder: string, packs: ReadonlySet<string>, { others }: H
     const ofPip = unbuilt.find(({ name }) => name === PIP)?.packages ?? (await pipPackages(folder));
     return allPacks
         .filter(({ name }) => !packs.has(name))
-        .map(({ name, summary, index }) => ({
+        .map(({ name, index }) => ({
             name,
-            summary,
             index,
             packages: name === PIP ? ofPip : undefined,
             leftOut: true,

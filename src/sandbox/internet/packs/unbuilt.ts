@@ -10,7 +10,6 @@ export const UNBUILT_PATH = "internet/unbuilt.json";
 
 const packSchema = v.object({
     name: v.pipe(v.string(), v.regex(/^[a-z0-9-]+$/)),
-    summary: v.string(),
     /** The folder below internet/ of the package index that it fills. */
     index: v.optional(v.string()),
     /** Of a pack that adds to another's index: requests for other packages need not wait for it. */

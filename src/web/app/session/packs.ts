@@ -13,7 +13,6 @@ import {
 } from "../../../shared/domain/pack-status";
 import { Store, type Readable } from "../../../shared/state/store";
 import { msg } from "../../../shared/i18n/message";
-import { inEnglish } from "../../../shared/i18n/translate";
 import type { Bundle } from "../../../sandbox/internet/internet";
 import {
     holdsImage,
@@ -37,7 +36,7 @@ const PATIENCE = 270_000;
 /** What is followed, with the words for it. */
 type Subject = UnbuiltPack & Pick<AwaitedPack, "title" | "holdsVm">;
 
-const IMAGE: Subject = { name: IMAGE_PACK, summary: "", repositories: [], title: msg("the VM image"), holdsVm: true };
+const IMAGE: Subject = { name: IMAGE_PACK, repositories: [], title: msg("the VM image"), holdsVm: true };
 
 const subjectOf = (pack: UnbuiltPack): Subject => ({
     ...pack,
@@ -49,7 +48,7 @@ function largeCheckpointOf(lesson: Lesson): Subject | undefined {
     const kind = LARGE_KINDS.find(one => checkpointStem(lesson) === `cluster-${one}`);
     if (!kind) return undefined;
     const title = msg("the {kind} cluster", { kind: CLUSTERS[kind].title });
-    return { name: checkpointPack(kind), summary: inEnglish(title), repositories: [], title, holdsVm: true };
+    return { name: checkpointPack(kind), repositories: [], title, holdsVm: true };
 }
 
 const needsConfirmation = (status: PackStatus | undefined): status is PackStatus & { state: "idle" | "failed" } =>

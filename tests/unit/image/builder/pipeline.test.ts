@@ -133,8 +133,8 @@ async function plan(workshop: Planning): Promise<Plan> {
         indexes: {} as Plan["indexes"],
         packs: new Map(
             packs.map(pack => {
-                const { name, summary, index } = pack;
-                const unbuilt = { name, summary, index, repositories: [] };
+                const { name, index } = pack;
+                const unbuilt = { name, index, repositories: [] };
                 return [name, { stage: packStage(workshop, name, [content(pack)]), unbuilt }];
             }),
         ),

@@ -20,7 +20,7 @@ function lab(options: InternetOptions = {}, offline = false) {
     };
     index("python", { orm: "2.1" });
     put("unbuilt.json", {
-        packs: [{ name: "pip", summary: "more", index: "pip", packages: ["orm", "extra"], repositories: [] }],
+        packs: [{ name: "pip", index: "pip", packages: ["orm", "extra"], repositories: [] }],
     });
     const built: string[] = [];
     const buildPack = async ({ name }: { name: string }) => {

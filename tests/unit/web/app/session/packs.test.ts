@@ -16,10 +16,9 @@ import { course, kinds } from "../../../course/format/fixture";
 
 const redis: UnbuiltPack = {
     name: "redis",
-    summary: "a store",
     repositories: [{ name: "library/redis", description: "a store", tags: ["8", "latest"] }],
 };
-const go: UnbuiltPack = { name: "go-modules", summary: "modules", index: "go", repositories: [] };
+const go: UnbuiltPack = { name: "go-modules", index: "go", repositories: [] };
 
 /** An image without these two packs, to which `add` adds one. */
 function site(options: InternetOptions = {}) {
@@ -96,7 +95,7 @@ test.each(["python:3.11", "python:3.13"])(
             JSON.parse(catalogue.replace("redis", "python").replace('"8"', '"3.13-slim"')),
         );
         const repositories = [{ name: "library/python", description: "", tags: ["3.13"] }];
-        files.set("internet/unbuilt.json", { packs: [{ name: "python-full", summary: "", repositories }] });
+        files.set("internet/unbuilt.json", { packs: [{ name: "python-full", repositories }] });
         const pull = (on: boolean) =>
             createInternet(bundle, { standIns: new Store(on) })(new Request(manifestOf(ref)), tell);
         const tell = vi.fn();
