@@ -129,8 +129,10 @@ export class Overlay {
         let slot = slab?.slot;
         if (!slot) slot = forZeros ? undefined : this.store.add(ZEROS);
         else if (this.#freezes > 0) {
+            // if the copy fails, the slot is still in use and must not be freed
+            const copy = this.store.add(this.store.read(slot));
             this.#replaced.push(slot);
-            slot = this.store.add(this.store.read(slot));
+            slot = copy;
         }
         const own = { slot, written: slab?.written.slice() ?? new Uint8Array(SLAB_SECTORS) };
         this.#slabs.set(index, own);

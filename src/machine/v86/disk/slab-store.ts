@@ -53,7 +53,9 @@ export class SlabStore {
     /** Keeps a copy. This and the others throw "vm.disk-outgrown" if there is no memory for a slab. */
     add(content: Uint8Array): Slot {
         const slot: Slot = { position: undefined, isDirty: true };
-        this.#cache(slot).set(content);
+        const bytes = newSlab();
+        bytes.set(content);
+        this.#cache(slot, bytes);
         return slot;
     }
 
@@ -65,9 +67,10 @@ export class SlabStore {
             this.#cached.set(slot, cached);
             return cached;
         }
-        const bytes = this.#cache(slot);
+        const bytes = newSlab();
         if (this.#file!.read(bytes, { at: slot.position! * SLAB_BYTES }) < SLAB_BYTES)
             throw new Error("the disk's scratch file has been cut short");
+        this.#cache(slot, bytes);
         return bytes;
     }
 
@@ -81,12 +84,11 @@ export class SlabStore {
         if (slot.position !== undefined) this.#freePositions.push(slot.position);
     }
 
-    #cache(slot: Slot): Uint8Array {
+    /** `bytes` must be the whole content already: later reads trust the cache. */
+    #cache(slot: Slot, bytes: Uint8Array): void {
         if (!this.#hasOpened && this.#cached.size >= this.limits.cached / 2) void this.#open();
         this.#evict();
-        const bytes = newSlab();
         this.#cached.set(slot, bytes);
-        return bytes;
     }
 
     async #open(): Promise<void> {

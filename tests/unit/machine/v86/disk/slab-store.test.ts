@@ -81,6 +81,35 @@ test("a checkpoint reads the disk as it was frozen, and its copies are used agai
     expect(file.slabs).toBeLessThanOrEqual(40);
 });
 
+test.each([
+    [
+        "throws",
+        (): number => {
+            throw new DOMException("unreadable", "UnknownError");
+        },
+    ],
+    ["is cut short", (): number => 0],
+])("after a read of the file that %s, the next one has what was written", async (_how, failure) => {
+    const file = new FakeFile();
+    const { fill, valueOf } = await diskOn(() => Promise.resolve(file));
+    for (const slab of upTo(20)) fill(slab, 7);
+    vi.spyOn(file, "read").mockImplementationOnce(failure);
+    expect(() => valueOf(0)).toThrow();
+    expect(upTo(20).map(valueOf)).toEqual(upTo(20).fill(7));
+});
+
+test("a slab that could not be copied during a checkpoint stays on the disk", async () => {
+    const file = new FakeFile();
+    const { overlay, fill, valueOf } = await diskOn(() => Promise.resolve(file));
+    for (const slab of upTo(20)) fill(slab, 1 + slab);
+    const frozen = overlay.freeze();
+    vi.spyOn(file, "read").mockReturnValueOnce(0);
+    expect(() => fill(0, 8)).toThrow();
+    frozen.release();
+    for (const slab of upTo(20)) fill(20 + slab, 99); // these take the places that are free
+    expect(valueOf(0)).toBe(1);
+});
+
 test("a full quota is reported before the student's own files lack room, loses nothing, and may end", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
