@@ -41,7 +41,7 @@ jobs:
         run: in-debian npm run drydock -- site "$RUNNER_TEMP/drydock-portable" --portable --pack kubernetes
 
       - name: Build the demo
-        run: in-debian npm run drydock -- site "$RUNNER_TEMP/drydock-site"
+        run: in-debian npm run drydock -- site "$RUNNER_TEMP/drydock-site" --embed-origin any
 
       # Whoever publishes the image must provide the sources of its GPL software, so a missing one stops the release.
       - name: Collect the sources

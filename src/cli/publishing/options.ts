@@ -13,7 +13,7 @@ export const publishFlags = {
 export const publishHelp = `  --only ID,…       publish only these courses, parts and lessons, such as my-course,containers,images/flask; may be repeated.
                     A --course of which you name nothing is published whole
   --no-webcontainers  do not offer StackBlitz's Node.js in the browser, which needs a licence for commercial use
-${embedHelp("any for `site`, and self for a server")}`;
+${embedHelp("self")}`;
 
 export interface PublishSettings {
     only: string[];

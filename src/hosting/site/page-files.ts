@@ -1,7 +1,7 @@
 /** The page and the courses of a site, with as much of the security policy in them as works without headers. */
 import { DrydockError } from "../../shared/errors";
 import { FROZEN_LOCK, isFrozenPartOfSite } from "../../shared/domain/frozen-paths";
-import { isForOtherOrigins } from "../server/security/embedding";
+import { isForOtherOrigins, listedOrigins } from "../server/security/embedding";
 import { commonHeaders, headersFor, isOnlineWorker } from "../server/security/headers";
 import { bytesOf } from "./content";
 import { filesBelow } from "./files-below";
@@ -40,7 +40,7 @@ export async function pageFiles(
         previewOrigins: previews = [],
         scorm,
         webContainers = true,
-        embedOrigins,
+        embedOrigins: embedders = [],
     }: Options,
     image: string,
 ): Promise<{ files: Map<string, Content>; optional: string[] }> {
@@ -60,6 +60,7 @@ export async function pageFiles(
         const html = Buffer.from(await bytesOf(files.get(path)!)).toString();
         files.set(path, withPolicy(path, html, { ...commonHeaders, ...headersFor(`/${path}`, { previews }, false) }));
     }
+    const embedOrigins = listedOrigins(embedders);
     const settings = { previewOrigins: previews, previewTabs: false, version, image, courses: [...courses.keys()] };
     const frozen = settings.courses.filter(id => files.has(`courses/${id}/${FROZEN_LOCK}`));
     const optional = { ...(frozen.length > 0 && { frozen }), ...(!webContainers && { webContainers }) };

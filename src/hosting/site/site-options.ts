@@ -1,5 +1,6 @@
 /** What `writeSite` (write-site.ts) takes and returns. */
 import type { BuiltImage } from "../../image/store/current-image";
+import type { EmbedOrigins } from "../server/security/embedding";
 import type { SiteFile } from "./site-file";
 
 /** Text, bytes, or a file on this computer to copy. */
@@ -25,8 +26,8 @@ export interface SiteOptions {
     withoutCheckpoints?: readonly string[];
     /** false leaves out the tab that loads StackBlitz's Node.js. */
     webContainers?: boolean;
-    /** Origins that may embed the site, besides itself; all if left out. */
-    embedOrigins?: readonly string[] | undefined;
+    /** Origins that may embed the site, besides itself; none if left out. */
+    embedOrigins?: EmbedOrigins | undefined;
     /** Courses beside Drydock's own: by id, their files by path below courses/<id>/. */
     courses?: ReadonlyMap<string, ReadonlyMap<string, Content>>;
     version: string;
@@ -38,7 +39,7 @@ export interface SiteOptions {
     scorm?: boolean;
     /** Further files by their path in the site. They replace others of that path, and are listed, updated and pruned like them. */
     extra?: ReadonlyMap<string, Content>;
-    /** Removes the files of earlier versions that have been out of use for at least this many days; 0 removes all. */
+    /** Removes the files of earlier versions that have been out of use for at least this many days; 0 removes all. Those of courses go at once. */
     pruneAfterDays?: number;
     progress?: (done: number, total: number) => void;
     signal?: AbortSignal;

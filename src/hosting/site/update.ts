@@ -3,6 +3,7 @@
  * visitor sees. Then a few renames switch over, each file after those that it names, and site.json last.
  */
 import { inParallel } from "../../shared/async/parallel";
+import { isFrozenPartOfSite } from "../../shared/domain/frozen-paths";
 import { AT_ONCE, type PlannedFile } from "./content";
 import { SITE_FILE, SITE_FORMAT, type SiteFile, type StoredFile } from "./site-file";
 import { foreignFiles, type SiteFolder } from "./site-folder";
@@ -61,7 +62,12 @@ export async function updateSite(
     const earlier = await earlierFiles(folder, version, now);
     signal?.throwIfAborted();
     for (const [, put] of switches.sort(([one], [other]) => one - other)) await put();
-    const pruned = pruneAfterDays === undefined ? [] : await prune(folder, earlier, +now - pruneAfterDays * DAY);
+    const expiry = pruneAfterDays === undefined ? -Infinity : +now - pruneAfterDays * DAY;
+    const pruned = await prune(
+        folder,
+        earlier,
+        (path, since) => isWithdrawn(path, version.about.courses) || Date.parse(since) <= expiry,
+    );
 
     const id = fingerprintOf(Buffer.from(JSON.stringify(files))).sha256.slice(0, 20);
     const site: SiteFile = { format: SITE_FORMAT, id, ...version.about, files, earlier: Object.fromEntries(earlier) };
@@ -112,9 +118,20 @@ async function earlierFiles(folder: SiteFolder, version: SiteVersion, now: Date)
     return new Map([...earlier].filter(([path]) => !version.files.has(path) && folder.has(path)));
 }
 
-/** Removes from `earlier` and from the folder what went out of use by `time`. A file that somebody has changed is theirs. */
-async function prune(folder: SiteFolder, earlier: Earlier, time: number): Promise<StoredFile[]> {
-    const old = [...earlier].filter(([, { since }]) => Date.parse(since) <= time);
+/**
+ * Whether an earlier file must not stay public: a course, lesson or handout that is no longer published. A course that
+ * stays keeps its earlier frozen parts, from which a running VM may still read.
+ */
+const isWithdrawn = (path: string, courses: readonly string[]): boolean =>
+    /^(lessons|courses)\//.test(path) && !(isFrozenPartOfSite(path) && courses.includes(path.split("/")[1]!));
+
+/** Removes files from `earlier` and from the folder. A file that somebody has changed is theirs. */
+async function prune(
+    folder: SiteFolder,
+    earlier: Earlier,
+    isDue: (path: string, since: string) => boolean,
+): Promise<StoredFile[]> {
+    const old = [...earlier].filter(([path, { since }]) => isDue(path, since));
     const removed: StoredFile[] = [];
     // a base's manifest first: without it, no checkpoint asks for the base's files
     for (const [path, file] of old.sort(([one], [other]) => rankOf(other) - rankOf(one))) {

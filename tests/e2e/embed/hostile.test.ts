@@ -47,7 +47,7 @@ async function serve(options: Partial<ServerOptions> = {}): Promise<string> {
 }
 
 /** The page without an image, from a server that sends no headers. */
-async function serveWithoutHeaders(embedOrigins?: string[]): Promise<string> {
+async function serveWithoutHeaders(embedOrigins?: ServerOptions["embedOrigins"]): Promise<string> {
     const folder = mkdtempSync(join(top, "site-"));
     const { files } = await pageFiles({ dist: await ensurePage(), version: "test", embedOrigins }, "none");
     for (const [path, content] of files) writeIn(folder, path, await bytesOf(content));
@@ -233,6 +233,14 @@ test("a server admits no other site by default, and every page when it is told t
     await page.goto(`${closed}manual.html`);
     expect(await start(page, MISTAKE)).toBe("embed.no-step");
     await visitHost(page, await serve({ embedOrigins: "any" }));
+    expect(await start(page, MISTAKE)).toBe("embed.no-step");
+});
+
+test("a static site without headers admits no other site by default, and every page when it is told to", async () => {
+    const page = await newPage();
+    await visitHost(page, await serveWithoutHeaders());
+    expect(await start(page, MISTAKE)).toBe("embed.refused");
+    await visitHost(page, await serveWithoutHeaders("any"));
     expect(await start(page, MISTAKE)).toBe("embed.no-step");
 });
 

@@ -21,7 +21,7 @@ export function serveSites(): StaticSites {
     let host: StaticServer | undefined;
     beforeAll(async () => {
         mkdirSync(sites.hostFolder);
-        await writeTestSite(sites.siteFolder);
+        await writeTestSite(sites.siteFolder, { embedOrigins: "any" });
         [sites.drydock, host] = await Promise.all([serveStatic(join(top, "drydock")), serveStatic(sites.hostFolder)]);
         sites.site = `${sites.drydock.url}docker/`;
         sites.host = host.url.replace("127.0.0.1", "localhost");

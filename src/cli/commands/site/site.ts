@@ -12,7 +12,7 @@ import { english } from "../../../shared/i18n/translate";
 import { ensurePage } from "../../../hosting/server/page";
 import { writeScorm, type WrittenScorm } from "../../../classroom/scorm/package/write-scorm";
 import type { Amount, WrittenSite } from "../../../hosting/site/site-options";
-import { listedOrigins } from "../../../hosting/server/security/embedding";
+import type { EmbedOrigins } from "../../../hosting/server/security/embedding";
 import { checkSiteFolder, writeSite } from "../../../hosting/site/write-site";
 import type { Command } from "../../command";
 import { setUpUnlessFixed } from "../../set-up";
@@ -29,7 +29,8 @@ Writes Drydock into the folder OUT, which any static web server can serve, under
 Drydock's own course, the courses that you name, and only the packs that their lessons need. What is missing is built first.
 
 Run it again, with the same options, to update the site. It copies what has changed and then switches over, so the folder can be
-served meanwhile, and an interrupted run does no harm. Earlier files stay for open tabs and for students' checkpoints.
+served meanwhile, and an interrupted run does no harm. Courses and lessons that it no longer has are deleted at once. Other earlier
+files stay for open tabs and for students' checkpoints.
 
   --course FOLDER   publish the course in this folder beside Drydock's own; may be repeated
 ${publishHelp}
@@ -103,7 +104,7 @@ export const site: Command = {
             dist,
             version,
             webContainers,
-            embedOrigins: listedOrigins(embedOrigins),
+            embedOrigins,
             previewOrigins: preview.origins,
             scorm: scorm !== undefined,
             image: await currentImage(),
@@ -113,7 +114,7 @@ export const site: Command = {
         const portable = await makePortable(out);
         const zip = scorm && (await writeScorm({ ...scorm, folder: out, site: written.site }));
         const lines = [
-            ...describeSite(out, written),
+            ...describeSite(out, written, embedOrigins),
             ...previewLines,
             ...portable,
             ...(zip ? [describeScorm(zip)] : []),
@@ -145,15 +146,22 @@ const amount = ({ files, bytes }: Amount): string =>
 
 const GITHUB_PAGES_BYTES = 1e9;
 
-function describeSite(out: string, written: WrittenSite): string[] {
+function describeEmbedders(embedders: EmbedOrigins): string {
+    if (embedders === "any") return "in any page";
+    if (embedders.length === 0) return "only in its own pages; --embed-origin allows others";
+    return `in its own pages, and in those of ${embedders.join(", ")}`;
+}
+
+function describeSite(out: string, written: WrittenSite, embedders: EmbedOrigins = []): string[] {
     const { site, total, earlier, pruned, leftAlone, incompleteBases } = written;
     const unless = (isEmpty: boolean, line: string): string[] => (isEmpty ? [] : [line]);
     return [
         `\nThe site in ${out} has ${amount(total)}.`,
         `  packs    ${site.packs.join(", ")}`,
         ...unless(site.courses.length === 0, `  courses  ${site.courses.join(", ")}`),
+        `  embed    ${describeEmbedders(embedders)}`,
         `  written  ${written.written.files === 0 ? "nothing: it was up to date" : amount(written.written)}`,
-        ...unless(pruned.files === 0, `  deleted  ${amount(pruned)}`),
+        ...unless(pruned.files === 0, `  deleted  ${amount(pruned)}. Delete them from your uploaded copy too.`),
         ...unless(
             earlier.files === 0,
             `  earlier  ${amount(earlier)}, kept for open tabs and checkpoints. They stay public until --prune deletes them.`,

@@ -81,13 +81,14 @@ describe("the page of a site", () => {
         }
     });
 
-    test.each([
-        [undefined, undefined],
-        [[], "frame-ancestors 'self'"],
-        [["https://a.example"], "frame-ancestors 'self' https://a.example"],
-    ])("only embed.html may be framed, by %j", async (embedOrigins, directive) => {
+    test.each<[string[] | "any" | undefined, string | undefined, string[] | undefined]>([
+        [undefined, "frame-ancestors 'self'", []],
+        ["any", undefined, undefined],
+        [[], "frame-ancestors 'self'", []],
+        [["https://a.example"], "frame-ancestors 'self' https://a.example", ["https://a.example"]],
+    ])("only embed.html may be framed, by %j", async (embedOrigins, directive, inConfig) => {
         const built = mkdtempSync(join(tmpdir(), "drydock-dist-"));
-        const server = await startServer({ port: 0, dist: built, image: built, embedOrigins: embedOrigins ?? "any" });
+        const server = await startServer({ port: 0, dist: built, image: built, embedOrigins });
         onTestFinished(() => server.close().then(() => rmSync(built, { recursive: true })));
         for (const name of ["index.html", "embed.html", "embed.js", "badge.svg"])
             writeFileSync(join(built, name), '<meta charset="utf-8">');
@@ -103,7 +104,7 @@ describe("the page of a site", () => {
         expect(await ancestors("index.html")).toEqual(Array(2).fill("frame-ancestors 'none'"));
         for (const headers of [...(await headersOf("embed.js")), ...(await headersOf("badge.svg"))])
             expect(headers).toMatch(/resource-policy: cross-origin/i);
-        expect(JSON.parse(files.get("config.json") as string).embedOrigins).toEqual(embedOrigins);
+        expect(JSON.parse(files.get("config.json") as string).embedOrigins).toEqual(inConfig);
     });
 
     test(".htaccess has no directive outside a test for its module", () => {

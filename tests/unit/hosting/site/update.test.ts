@@ -37,7 +37,8 @@ async function update(files: Files, updating: Updating = {}, prepare?: (folder: 
     const folder = await SiteFolder.open(out);
     prepare?.(folder);
     try {
-        const about = { version: "1", image: "a", packs: ["core"], courses: [] };
+        const courses = Object.keys(files).flatMap(path => /^courses\/(.+)\/index\.json$/.exec(path)?.[1] ?? []);
+        const about = { version: "1", image: "a", packs: ["core"], courses };
         const planned = await planFiles(new Map(Object.entries(files)));
         return await updateSite(folder, { about, files: planned, optional: [".htaccess"] }, updating);
     } finally {
@@ -65,6 +66,36 @@ function put(path: string, text: string): void {
 }
 
 describe("an update", () => {
+    const frozen = (course: string): Files => ({ [`courses/${course}/frozen/${"a".repeat(64)}.bin`]: "layer" });
+    const STAYING: Files = { ...FIRST, "courses/kept/index.json": "list", "lessons/index.json": "list" };
+    const WITHDRAWN: Files = {
+        "courses/gone/index.json": "list",
+        "courses/gone/week-1/lab.json": "lesson",
+        ...frozen("gone"),
+        "courses/kept/week-2/lab.json": "lesson",
+        "courses/kept/week-1/lab/solution.pdf": "handout",
+        "lessons/images/flask.json": "lesson",
+    };
+
+    test("deletes a removed course, lesson or handout at once, without a prune", async () => {
+        await update({ ...STAYING, ...WITHDRAWN, ...frozen("kept") });
+        put("courses/gone/notes.txt", "the owner's");
+        const { site, pruned } = await update(STAYING);
+        expect(await contents()).toEqual({ ...STAYING, ...frozen("kept"), "courses/gone/notes.txt": "the owner's" });
+        expect([Object.keys(site.earlier), pruned.files]).toEqual([Object.keys(frozen("kept")), 6]);
+    });
+
+    test("deletes the removed courses that an earlier release kept", async () => {
+        const { site } = await update({ ...STAYING, ...WITHDRAWN });
+        for (const path of Object.keys(WITHDRAWN)) {
+            site.earlier[path] = { ...site.files[path]!, since: new Date().toISOString() };
+            delete site.files[path];
+        }
+        put("site.json", JSON.stringify(site));
+        await update(STAYING, { pruneAfterDays: 30 });
+        expect(await contents()).toEqual(STAYING);
+    });
+
     test("copies only what has changed, and keeps what the earlier version needs", async () => {
         await update(FIRST);
         const { ino } = statSync(join(out, "vm/disk/shared"));
