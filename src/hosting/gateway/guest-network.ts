@@ -13,6 +13,8 @@ export class GuestNetwork {
     readonly standIns = new Store(false);
     /** The id of the lesson that the page shows. */
     lesson = "";
+    /** The project whose repository the page lets the guest reach. */
+    repository: string | undefined;
 
     /** Throws if it is no `NetworkCommand`. */
     receive(body: unknown): void {
@@ -20,6 +22,7 @@ export class GuestNetwork {
         if (command.kind === "clear") return this.traffic.clear();
         this.standIns.set(command.standIns);
         this.lesson = command.lesson;
+        this.repository = command.repository;
     }
 
     /** Sends everything now, and then what changes. */

@@ -4,8 +4,14 @@ import type { MissedImage } from "../../shared/domain/missing-image";
 import type { Exchange } from "./traffic";
 
 export const networkCommandSchema = v.variant("kind", [
-    // the lesson decides which frozen projects answer
-    v.object({ kind: v.literal("settings"), standIns: v.boolean(), lesson: v.string() }),
+    v.object({
+        kind: v.literal("settings"),
+        standIns: v.boolean(),
+        /** It decides which frozen projects answer. */
+        lesson: v.string(),
+        /** The project whose repository the guest may reach. */
+        repository: v.optional(v.string()),
+    }),
     v.object({ kind: v.literal("clear") }),
 ]);
 

@@ -138,5 +138,9 @@ function internetOf(
     const frozen = withFrozen(bundled, { ...guest, bundle, courses });
     const isFirst = (): boolean => sources.prefersMirror?.(network.lesson) ?? false;
     const mirrored = withMirror(frozen, sources.mirror && metered(sources.mirror), { ...guest, isFirst });
-    return withClassGit(withDefaultIndexes(mirrored), () => network.git);
+    return withClassGit(
+        withDefaultIndexes(mirrored),
+        () => network.git,
+        () => network.repository,
+    );
 }

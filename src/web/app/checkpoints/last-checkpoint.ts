@@ -65,12 +65,14 @@ export async function lastPoint(lesson: string, open: () => Promise<KeptPoints>)
 }
 
 /** A note of an earlier release may name the checkpoint of another lesson, whose VM this one took over. */
-export const resumesIn = ({ id, cluster }: Pick<Lesson, "id" | "cluster">, point: Pick<KeptPoint, "lesson">): boolean =>
-    !cluster || point.lesson === id;
+export const resumesIn = (
+    { id, cluster, project }: Pick<Lesson, "id" | "cluster" | "project">,
+    point: Pick<KeptPoint, "lesson">,
+): boolean => !(cluster || project) || point.lesson === id;
 
 /** As `lastPoint`, if the lesson can resume from it. */
 export async function resumePoint(
-    lesson: Pick<Lesson, "id" | "cluster">,
+    lesson: Pick<Lesson, "id" | "cluster" | "project">,
     open: () => Promise<KeptPoints>,
 ): Promise<KeptPoint | undefined> {
     const point = await lastPoint(lesson.id, open);

@@ -31,6 +31,7 @@ export class OpenedCourses {
     readonly #handouts = new Map<string, Map<string, string>>();
     /** Ids of stored courses that this version cannot read. */
     readonly #unreadable = new Set<string>();
+    readonly #served = new Set<string>();
     /** All at once, so that every challenge of an exam opens while the server is away. */
     #examFiles: Files | undefined;
     #reading: Promise<void> | undefined;
@@ -48,6 +49,11 @@ export class OpenedCourses {
     async ids(): Promise<string[]> {
         await this.read();
         return [...this.#courses.keys()];
+    }
+
+    /** Whether this page has taken any file from an imported course with this id. Its lesson may outlast its removal. */
+    hasServed(id: string): boolean {
+        return this.#served.has(id);
     }
 
     /** The titles of the courses that have this id in their files, by their ids here. Includes what other tabs have added. */
@@ -135,6 +141,7 @@ export class OpenedCourses {
         }
         await this.read();
         if (!this.#courses.has(id)) return undefined;
+        this.#served.add(id);
         const start = `lessons/${rest.replace(/\.json$/, "")}`;
         const found = this.#courses.get(id) ?? (await this.#options.kept.files(id, start));
         for (const [file, content] of found)

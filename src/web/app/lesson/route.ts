@@ -50,10 +50,14 @@ export interface Arrival {
 export function planRoute(from: Origin, to: Destination, { checkpoint, move }: Arrival): Route {
     if (from.lesson.drill || to.lesson.drill) return { kind: "drill", ...to, move };
     if (move) return { kind: "move", ...to, move };
-    const fits = canTakeOver(capacityOf(from), needsOf(to.lesson));
+    const fits = !projectBetween(from, to) && canTakeOver(capacityOf(from), needsOf(to.lesson));
     if (fits && checkpoint !== "other") return { kind: "share", ...to };
     return { kind: checkpoint === "none" ? "fresh" : "resume", ...to };
 }
+
+/** A project shares no machine: a process that another lesson left running there could use the project's repository. */
+const projectBetween = (from: Origin, to: Destination): Lesson | undefined =>
+    [to.lesson, from.lesson].find(({ project }) => project);
 
 /** All sandboxes have the same memory, and a lesson that needs more has moved to the tab. */
 const capacityOf = ({ needs, machine }: Origin): MachineNeeds =>
@@ -72,6 +76,7 @@ export function confirmationOf(route: Route, from: Origin): Asked | undefined {
             return freshQuestion(route.lesson, capacityOf(from), {
                 onServer: from.machine === "sandbox",
                 isSaved: from.machine === "vm",
+                project: projectBetween(from, route),
             });
         case "drill":
             if (from.lesson.drill || from.machine === "vm") return undefined;

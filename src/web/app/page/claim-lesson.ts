@@ -2,6 +2,7 @@
 import { t } from "../../../shared/i18n/translate";
 import type { Lesson } from "../../../course/format/lesson";
 import { memoryWarning } from "../../ui/course-pages/cluster-words";
+import { repositoryOf } from "../class/repository-access";
 import type { SandboxGuest } from "../server-guest/sandbox-guest";
 import { StandInChoice } from "../session/stand-ins";
 import { handOver, handOverVm } from "../tabs/hand-over";
@@ -18,13 +19,16 @@ export interface Claim {
     sandbox: SandboxGuest | undefined;
     /** Follows the student from lesson to lesson. */
     presentLesson: () => Lesson;
+    /** The class's repository that the present lesson may reach. */
+    repository: () => string | undefined;
 }
 
 /** While another tab holds the lesson, the page says so and waits. */
 export async function claimLesson(page: Page, site: Site, lesson: Lesson): Promise<Claim> {
     const presentLesson = (): Lesson => page.shown?.changes.present.engine.state.lesson ?? lesson;
     const standIns = new StandInChoice(page.kept);
-    const sandbox = site.placement?.place(presentLesson, standIns);
+    const repository = (): string | undefined => repositoryOf(presentLesson(), site.opened);
+    const sandbox = site.placement?.place(presentLesson, standIns, repository);
     const first = new FirstMachine(page.opening, lesson);
     if (sandbox) first.stop();
     const tooSmall = lesson.cluster && !sandbox && memoryWarning(lesson.requires.memory);
@@ -32,7 +36,7 @@ export async function claimLesson(page: Page, site: Site, lesson: Lesson): Promi
     const tabs = site.storage.notice ? undefined : createTabs(page, site);
     // two tabs opened at the same moment may both start a machine
     await tabs?.open(lesson, { target: page.target, onServer: sandbox !== undefined, onElsewhere: () => first.stop() });
-    return { tabs, first, standIns, sandbox, presentLesson };
+    return { tabs, first, standIns, sandbox, presentLesson, repository };
 }
 
 function createTabs(page: Page, { tab, storage, inClass }: Site): LessonTabs {

@@ -33,7 +33,7 @@ export interface GuestServices {
 export async function openGuestServices(
     { opening: { base, nativeSecret }, tell }: Page,
     { config, inClass }: Site,
-    { sandbox, standIns, presentLesson }: Claim,
+    { sandbox, standIns, presentLesson, repository }: Claim,
     { drill }: Visit,
 ): Promise<GuestServices> {
     const presentId = (): string => presentLesson().id;
@@ -69,7 +69,7 @@ export async function openGuestServices(
         prefersMirror: () => isOwnWork(presentLesson()),
         openHub: drill?.openHub,
     });
-    const internet = withClassGit(own, () => inClass?.classroom.git);
+    const internet = withClassGit(own, () => inClass?.classroom.git, repository);
     return { held, packs, remote, network: createNetwork(internet, standIns, consent), testInternet };
 }
 

@@ -68,7 +68,11 @@ export class PagePlacement implements Placement {
     }
 
     /** Call it once, when the first lesson is known. undefined: the page uses the VM. */
-    place(lesson: () => Lesson, standIns: StandInChoice): SandboxGuest | undefined {
+    place(
+        lesson: () => Lesson,
+        standIns: StandInChoice,
+        repository: () => string | undefined,
+    ): SandboxGuest | undefined {
         this.#lesson = lesson;
         if (!this.#wanted) return undefined;
         if (this.#refuses()) {
@@ -76,7 +80,7 @@ export class PagePlacement implements Placement {
             return undefined;
         }
         const credential = (): string => this.#credential() ?? "";
-        return (this.#guest = new SandboxGuest({ credential, standIns, lesson, status: this.status }));
+        return (this.#guest = new SandboxGuest({ credential, standIns, lesson, repository, status: this.status }));
     }
 
     attach(page: PlacedPage): void {

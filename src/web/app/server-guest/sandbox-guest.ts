@@ -17,6 +17,8 @@ const recordSchema = v.object({
     guest: v.string(),
     /** The lesson whose cluster it runs. */
     cluster: v.optional(v.string()),
+    /** The project that it was started for. */
+    repository: v.optional(v.string()),
     /** The seed of the attempt at a drill that it was started for. */
     attempt: v.optional(v.string()),
     /** The page that was last attached, and the lesson that it shows. */
@@ -38,6 +40,8 @@ export interface SandboxGuestParts {
     standIns: StandInChoice;
     /** The one that is open. */
     lesson(): Lesson;
+    /** The class's repository that this lesson may reach. */
+    repository(): string | undefined;
     /** Follows the current machine's. */
     status: Store<SandboxStatus>;
 }
@@ -137,8 +141,11 @@ export class SandboxGuest extends ServerGuest {
         }
         const cluster = lesson.cluster ? lesson.id : undefined;
         const { attempt } = this;
+        const repository = this.parts.repository();
         if (continued && (continued.cluster !== cluster || continued.attempt !== attempt)) throw notFresh(lesson);
-        writeRecord({ guest, cluster, attempt, user: this.#user() });
+        if (continued && continued.repository !== repository) throw notFresh(lesson, true);
+        writeRecord({ guest, cluster, repository, attempt, user: this.#user() });
+        this.network.allowRepository(repository);
     }
 }
 
@@ -149,10 +156,10 @@ const inOtherTab = (): DrydockError =>
         msg("You have only one. If you move it here, containers and images stay, but the other tab's terminals close."),
     );
 
-const notFresh = ({ title, cluster, drill }: Lesson): DrydockError =>
+const notFresh = ({ title, cluster, drill }: Lesson, isForProject = false): DrydockError =>
     new DrydockError(
         "sandbox.not-fresh",
-        drill
+        drill || isForProject
             ? msg('"{lesson}" needs a fresh sandbox.', { lesson: title })
             : cluster
               ? msg('"{lesson}" needs a fresh sandbox for its cluster.', { lesson: title })

@@ -13,6 +13,7 @@ export class ServerNetwork implements PageNetwork {
     readonly standIns: PageNetwork["standIns"];
     #missed: readonly MissedImage[] = [];
     #machine: GatewayMachine | undefined;
+    #repository: string | undefined;
 
     /** `lesson`: the id of the one that is open. */
     constructor(
@@ -25,8 +26,16 @@ export class ServerNetwork implements PageNetwork {
     /** The previous machine has stopped by now. */
     follow(machine: GatewayMachine): void {
         this.#machine = machine;
+        this.#repository = undefined;
         machine.connected.listen(() => this.#sendSettings());
         machine.networkMessages.listen(update => this.#receive(update as NetworkUpdate));
+    }
+
+    /** Lets the current machine reach this project's repository. Call it only once the machine is known to be the project's. */
+    allowRepository(project: string | undefined): void {
+        if (project === undefined) return;
+        this.#repository = project;
+        this.#sendSettings();
     }
 
     readonly missedImages = (): readonly MissedImage[] => this.#missed;
@@ -47,7 +56,12 @@ export class ServerNetwork implements PageNetwork {
     }
 
     #sendSettings(): void {
-        this.#send({ kind: "settings", standIns: this.choice.on.state, lesson: this.lesson() });
+        this.#send({
+            kind: "settings",
+            standIns: this.choice.on.state,
+            lesson: this.lesson(),
+            repository: this.#repository,
+        });
     }
 
     #send(command: NetworkCommand): void {

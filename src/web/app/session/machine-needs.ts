@@ -22,16 +22,26 @@ export const suffices = (has: MachineNeeds, needs: MachineNeeds): boolean =>
 export const canTakeOver = (has: MachineNeeds, needs: MachineNeeds): boolean =>
     !has.cluster && !has.realImages && !needs.cluster && suffices(has, needs);
 
-/** `has`: what the running VM was made for. `isSaved`: it has checkpoints, from which its lessons resume. */
+interface Replacement {
+    onServer?: boolean;
+    /** The running VM has checkpoints, from which its lessons resume. */
+    isSaved?: boolean;
+    /** The project that the student opens or leaves. */
+    project?: Lesson | undefined;
+}
+
+/** `has`: what the running VM was made for. */
 export const freshQuestion = (
     lesson: Lesson,
     has: MachineNeeds,
-    { onServer = false, isSaved = false } = {},
+    { onServer = false, isSaved = false, project }: Replacement = {},
 ): Asked => ({
     title: t("Start a fresh machine?"),
     text: translate(
         sentences(
-            whyFresh(lesson, has, onServer),
+            project && !lesson.cluster
+                ? msg('The project "{project}" has a machine of its own.', { project: project.title })
+                : whyFresh(lesson, has, onServer),
             isSaved
                 ? msg("The lesson that you leave is saved for your return, with its containers and images.")
                 : msg("The containers and images that you made are lost; files and progress are kept."),

@@ -141,6 +141,7 @@ test("a guest's requests reach only git's routes with the student's token", asyn
     const internet = withClassGit(
         () => Promise.reject(new Error("unexpected")),
         () => ({ site: room.url, token: ada.token, send: fetch }),
+        () => PROJECT,
     );
     const listing = await internet(new Request(`${guestRemote(PROJECT)}/info/refs?service=git-upload-pack`));
     expect(await listing.text()).toContain("refs/heads/main");

@@ -1,6 +1,7 @@
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { beforeEach, describe, expect, test, vi } from "vitest";
+import { repositoryOf } from "../../../../../src/web/app/class/repository-access";
 import { OpenedCourses } from "../../../../../src/web/app/courses/opened-courses";
 import { keptCourseIds } from "../../../../../src/web/app/startup/first-page";
 import type { DrydockError } from "../../../../../src/shared/errors";
@@ -52,6 +53,19 @@ describe("a course from a file", () => {
             );
         }
         expect(keptCourseIds()).toEqual(["lab"]);
+    });
+
+    test("gets no repository under the id of a class's project, even once it is removed", async () => {
+        const project = { id: "@lab/images/small", project: true } as const;
+        const { opened, read } = page();
+        await read("courses/lab/images/small.json");
+        expect(repositoryOf(project, opened)).toBe(project.id);
+        expect(repositoryOf({ id: project.id }, opened)).toBeUndefined();
+        await opened.add(await packed());
+        await read("courses/lab/images/small.json");
+        expect(repositoryOf(project, opened)).toBeUndefined();
+        await opened.remove("lab");
+        expect(repositoryOf(project, opened)).toBeUndefined();
     });
 
     test("has its handouts, also after a reload, until it is removed", async () => {

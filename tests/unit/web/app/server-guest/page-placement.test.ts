@@ -54,7 +54,11 @@ function load(lesson: Lesson) {
         notices,
         save: async () => undefined,
     });
-    const guest = placement.place(() => lesson, new StandInChoice(new KeptValues(() => undefined)));
+    const guest = placement.place(
+        () => lesson,
+        new StandInChoice(new KeptValues(() => undefined)),
+        () => (lesson.project ? lesson.id : undefined),
+    );
     const session = new Store<SandboxState>({ kind: "starting", stage: "agent", loaded: 0, total: 0 });
     placement.attach({ session, workbench: {} as never, keeper: undefined });
     async function connect(ready: Partial<ToPage> = {}) {
@@ -106,4 +110,21 @@ test("the gateway learns when the tab is hidden, and of no event that a script m
     expect(sent.filter(({ kind }) => kind === "visibility" || kind === "activity")).toEqual(
         [false, true].map(hidden => ({ kind: "visibility", hidden })),
     );
+});
+
+test("a project's repository is opened only to a sandbox that was started for it", async () => {
+    const project: Lesson = { ...plain, id: "projects/shop", project: true };
+    const allowed = ({ sent }: { sent: unknown[] }): boolean =>
+        JSON.stringify(sent).includes('"repository":"projects/shop"');
+    expect(allowed(await load(plain).connect())).toBe(false);
+
+    const inUsedSandbox = await load(project).connect({ reattached: true });
+    expect(inUsedSandbox.state).toMatchObject({ error: { code: "sandbox.not-fresh" } });
+    expect(allowed(inUsedSandbox)).toBe(false);
+
+    expect(allowed(await load(project).connect())).toBe(true);
+    expect(allowed(await load(project).connect({ reattached: true }))).toBe(true);
+    expect((await load(plain).connect({ reattached: true })).state).toMatchObject({
+        error: { code: "sandbox.not-fresh" },
+    });
 });

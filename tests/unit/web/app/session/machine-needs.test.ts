@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { resumesIn } from "../../../../../src/web/app/checkpoints/last-checkpoint";
+import { confirmationOf, planRoute, type Origin } from "../../../../../src/web/app/lesson/route";
 import { canTakeOver, freshQuestion, needsOf } from "../../../../../src/web/app/session/machine-needs";
 import { CLUSTERS } from "../../../../../src/course/format/cluster-setup/registry";
 import { onCluster } from "../../../../../src/course/format/cluster-setup/on-cluster";
@@ -22,6 +23,21 @@ test("a lesson with a cluster resumes only its own checkpoints", () => {
     expect(resumesIn(hosts, { lesson: hosts.id })).toBe(true);
     expect(resumesIn(hosts, { lesson: plain.id })).toBe(false);
     expect(resumesIn(plain, { lesson: "a/earlier" })).toBe(true);
+});
+
+test.each(["vm", "sandbox"] as const)("a project shares its %s with no other lesson", machine => {
+    const project = { ...plain, id: "a/shop", title: "Shop", project: true as const };
+    for (const [left, lesson] of [
+        [plain, project],
+        [project, plain],
+        [{ ...project, id: "a/other", title: "Other" }, project],
+    ] as const) {
+        const from: Origin = { lesson: left, needs: {}, machine };
+        const route = planRoute(from, { lesson, step: undefined }, { checkpoint: "none", move: undefined });
+        expect(route.kind).toBe("fresh");
+        expect(confirmationOf(route, from)!.text).toContain('The project "Shop" has a machine of its own.');
+    }
+    expect([project, plain].map(({ id }) => resumesIn(project, { lesson: id }))).toEqual([true, false]);
 });
 
 test("the question says why the VM is replaced, and what the new one takes", () => {
