@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { lastLesson } from "../../../../src/web/app/startup/last-lesson";
 import { Lessons } from "../../../../src/web/app/courses/lessons";
 import { keptCourseIds } from "../../../../src/web/app/startup/first-page";
@@ -18,6 +18,9 @@ import { openStorage } from "../../../../src/shared/storage/open";
 import { parseAddress, parsePageAddress } from "../../../../src/web/ui/routes/address";
 import { Settings } from "../../../../src/web/ui/common/settings.svelte";
 import { createWorkspace } from "../../../../src/course/workspace/create-workspace";
+import { UnsavedCommands } from "../../../../src/web/app/checkpoints/unsaved-commands";
+import { ProjectView } from "../../../../src/web/ui/project/project-view.svelte";
+import { FakeGuestFiles } from "../../course/workspace/fake-guest-files";
 import { makeHub } from "../../sandbox/internet/hub/fixtures";
 import { browserOf, releases } from "../browsers";
 import { FLASK, lessonOf, openBrowser, openCourses, openEngine, progressIn, tell, THEN, told } from "./student";
@@ -115,6 +118,77 @@ describe.each(releases.filter(release => "drydock-practice" in browserOf(release
         });
     },
 );
+
+const before120 = ["99c6034", "318b8ed", "ed2222ff", "b6f5b185", "b8e76a11"];
+
+describe.each(releases.filter(release => !before120.includes(release)))("and since 1.2.0, from %s", release => {
+    /** In a fresh machine. */
+    async function openPlayground() {
+        await openBrowser(browserOf(release));
+        const store = (await openStorage()).workspace;
+        const workspace = await createWorkspace({ lesson: "playground", start: {}, store });
+        const guest = new FakeGuestFiles();
+        const exec = vi.fn().mockResolvedValue({ code: 0, stdout: "" });
+        await workspace.attach(guest, { exec });
+        return { workspace, guest, exec };
+    }
+
+    test("empty folders and executable bits", async () => {
+        const { guest } = await openPlayground();
+        expect(guest.folders).toContain("/workspace/data");
+        expect(guest.modes.get("/workspace/tool")).toBe(0o755);
+    });
+
+    test("the trash, with a mode, an empty folder and a link", async () => {
+        const { workspace, guest, exec } = await openPlayground();
+        const items = workspace.trash.items.state;
+        expect(items).toMatchObject([{ reason: "deleted", paths: ["old"], files: 2, bytes: 3 }]);
+        await workspace.trash.restore(items[0]!.id);
+        expect([...guest.contents.get("/workspace/old/secret")!]).toEqual([0, 10, 255]);
+        expect(guest.modes.get("/workspace/old/secret")).toBe(0o600);
+        expect(guest.folders).toContain("/workspace/old/empty");
+        expect(exec).toHaveBeenCalledWith(expect.arrayContaining(["secret", "/workspace/old/latest"]));
+    });
+
+    test("what a setup wrote, which a reset restores", async () => {
+        const { workspace, guest } = await openPlayground();
+        workspace.setups.follow(1, () => [{ place: "first", files: new Map() }]);
+        await workspace.trash.reset();
+        expect(guest.workspace).toEqual({ "seed.sql": "-- from the setup" });
+    });
+
+    test("the editor's unsaved text", async () => {
+        const { workspace } = await openPlayground();
+        expect(workspace.unsaved!.read()).toMatchObject([{ path: "tool", text: "größer", base: "a binary" }]);
+    });
+
+    test("the commands that no checkpoint has", async () => {
+        await openBrowser(browserOf(release));
+        new UnsavedCommands().reportLost("playground", tell);
+        expect(told.map(({ message }) => message)).toEqual([expect.stringMatching(/v3.*v4.*v5.*v6.*v7.*\b2 before/)]);
+    });
+
+    test("the last run of a project's tests", async () => {
+        await openBrowser(browserOf(release));
+        const problem = vi.fn();
+        const lesson = { id: "projects/ship", version: 2, steps: [{ id: "build" }, { id: "serve" }] };
+        const view = { lesson, step: (id: string) => ({ kind: id === "build" ? "passed" : "open" }) };
+        const parts = [{ notices: { problem } }, view] as unknown as ConstructorParameters<typeof ProjectView>;
+        expect(new ProjectView(...parts).last).toMatchObject({
+            items: {
+                build: { status: "passed" },
+                serve: {
+                    status: "failed",
+                    why: "`docker run site` failed.",
+                    text: { values: { command: "docker run site" } },
+                    log: "exec format error",
+                },
+            },
+            notes: ["A note."],
+        });
+        expect(problem).not.toHaveBeenCalled();
+    });
+});
 
 test.each([
     ["#/images/flask", { lesson: FLASK, step: undefined }],

@@ -15,6 +15,7 @@ globalThis.localStorage = {
     removeItem: key => void delete local[key],
 };
 globalThis.$state = value => value; // the settings use runes, and nothing here observes them
+globalThis.$state.raw = globalThis.$state;
 const now = () => Date.UTC(2026, 0, 15, 12);
 const bytes = text => new TextEncoder().encode(text);
 
@@ -188,5 +189,53 @@ async function link() {
     saveOpenedLink({ id, digest: "0".repeat(64), title: "run.sh", address: "#/playground", at: now() });
 }
 
-for (const step of [backup, work, push, settings, course, lenient, locks, practice, link]) await step();
+/** In the playground: what a setup wrote, a deleted folder, a layout, and text and commands that were not saved. */
+async function playground() {
+    if (!has("src/course/workspace/trash/trash.ts")) return;
+    const { createWorkspace } = await load("src/course/workspace/create-workspace.ts");
+    const { FakeGuestFiles } = await load("tests/unit/course/workspace/fake-guest-files.ts");
+    const storage = await (await load("src/shared/storage/indexed-db.ts")).openIndexedDb();
+    const workspace = await createWorkspace({ lesson: "playground", start: {}, store: storage.workspace });
+    const guest = new FakeGuestFiles();
+    const detach = await workspace.attach(guest, { exec: async () => ({ code: 0, stdout: "secret\0" }) }); // readlink
+    workspace.setups.follow(1, () => []);
+    await workspace.setups.record("first", async () => guest.change("/workspace/seed.sql", "-- from the setup"));
+    await workspace.idle();
+    await workspace.remove("seed.sql");
+
+    await workspace.write("old/secret", Uint8Array.of(0, 10, 255));
+    await workspace.create("old/empty", "folder");
+    guest.modes.set("/workspace/old/secret", 0o600);
+    guest.links.add("/workspace/old/latest");
+    await workspace.trash.remove("old");
+    guest.links.clear();
+
+    await workspace.write("tool", "a binary", { executable: true });
+    await workspace.create("data", "folder");
+    await workspace.idle();
+    detach();
+    workspace.unsaved.write([{ path: "tool", text: "größer", base: "a binary" }]);
+    const commands = new (await load("src/web/app/checkpoints/unsaved-commands.ts")).UnsavedCommands();
+    for (let number = 1; number <= 7; number++) commands.add("playground", `docker volume create v${number}`);
+}
+
+/** "Run all tests", with one item that passes and one that fails. */
+async function projectRun() {
+    if (!has("src/web/ui/project/project-view.svelte.ts")) return;
+    const { ProjectView } = await load("src/web/ui/project/project-view.svelte.ts");
+    const { msg } = await load("src/shared/i18n/message.ts");
+    const text = msg("`{command}` failed.", { command: "docker run site" });
+    const serve = { status: "failed", why: "`docker run site` failed.", text, log: "exec format error" };
+    const run = { items: { build: { status: "passed" }, serve }, notes: ["A note."], noteTexts: ["A note."] };
+    const listing = { entries: [{ kind: "file", path: "Dockerfile", size: 1 }], read: async () => bytes("#") };
+    const workbench = {
+        notices: { problem: console.error },
+        listFiles: async () => listing,
+        testProject: async () => run,
+    };
+    await new ProjectView(workbench, { lesson: { id: "projects/ship", version: 2 }, takeRun() {} }).runAll();
+}
+
+for (const step of [backup, work, push, settings, course, lenient, locks, practice, link, playground, projectRun])
+    await step();
 writeFileSync(join(folder, "browser.json"), `${toJson({ databases: await dumpDatabases(), localStorage: local })}\n`);
