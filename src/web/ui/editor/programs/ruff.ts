@@ -1,5 +1,5 @@
 /** Ruff checks and formats Python. */
-import init, { PositionEncoding, Workspace, type Diagnostic } from "@astral-sh/ruff-wasm-web";
+import instantiate, { PositionEncoding, Workspace, type Diagnostic } from "@astral-sh/ruff-wasm-web";
 import type { FindProblems } from "./problem";
 
 /** Undefined names, also in `__all__`, and locals that are read before they are assigned. */
@@ -7,6 +7,19 @@ const NAME_RULES = ["F821", "F822", "F823"];
 
 /** The newest, so that no valid syntax is marked, whichever image runs the program. */
 const TARGET = "py314";
+
+let loading: Promise<unknown> | undefined;
+
+/**
+ * The package's own initialisation makes a second instance if it is called again before it has ended. That one replaces
+ * the first, and a `Workspace` of the first then points into the wrong memory.
+ */
+export async function init(): Promise<void> {
+    await (loading ??= instantiate().catch((thrown: unknown) => {
+        loading = undefined; // the next use tries again
+        throw thrown;
+    }));
+}
 
 async function workspace(settings: object): Promise<Workspace> {
     await init();
@@ -39,5 +52,3 @@ export async function formatPython(text: string, indentWidth: number, withSpaces
         ruff.free();
     }
 }
-
-export { init };
