@@ -2,14 +2,14 @@
 import type { FileSystemTree } from "@webcontainer/api";
 import type { GuestFiles } from "../../machine/agent/agent";
 import { encodeText, type Bytes } from "../../shared/bytes/bytes";
-import { asDrydockError, DrydockError, textOf } from "../../shared/errors";
+import { asDrydockError, type DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
 import { sameBytes } from "../../shared/bytes/same-bytes";
 import { Signal, Store } from "../../shared/state/store";
 import { bytesOf, filesOf } from "../format/file-tree";
 import type { WorkspaceStore } from "../../shared/storage/stores";
 import { msg } from "../../shared/i18n/message";
-import { exists, missing } from "./refusals";
+import { exists, isObstructed, missing, notAFolder, notWritten } from "./refusals";
 import type { GuestShell } from "./guest-links";
 import { GuestSync, isGone, listGuest, type GuestNews } from "./guest-sync";
 import { readStored } from "./read-stored";
@@ -126,12 +126,12 @@ class KeptWorkspace implements Workspace {
 
     async write(path: string, content: Uint8Array | string, options: { executable?: boolean } = {}): Promise<void> {
         const bytes = typeof content === "string" ? encodeText(content) : content.slice();
-        if (this.#kept.folders.has(goodPath(path))) throw exists(path);
+        if (this.#kept.folders.has(this.#destination(path))) throw exists(path);
         await this.#put(path, bytes, "editor", options.executable);
     }
 
     async create(path: string, kind: "file" | "folder"): Promise<void> {
-        if (this.#kept.has(goodPath(path))) throw exists(path);
+        if (this.#kept.has(this.#destination(path))) throw exists(path);
         if (kind === "file") return this.#put(path, new Uint8Array(), "editor");
         this.#kept.addFolder(path);
         this.#publish();
@@ -141,7 +141,7 @@ class KeptWorkspace implements Workspace {
     async rename(from: string, to: string): Promise<void> {
         if (!this.#kept.has(from)) throw missing(from);
         if (from === to) return;
-        if (this.#kept.has(goodPath(to)) || to.startsWith(`${from}/`)) throw exists(to);
+        if (this.#kept.has(this.#destination(to)) || to.startsWith(`${from}/`)) throw exists(to);
         const moved = this.#kept.files.has(from) ? [from] : this.#kept.below(from);
         const folders = [...this.#kept.folders].filter(folder => folder === from || folder.startsWith(`${from}/`));
         const target = (path: string) => to + path.slice(from.length);
@@ -220,6 +220,7 @@ class KeptWorkspace implements Workspace {
             },
             hasRoom: (path, size) => this.#kept.hasRoom(path, size),
             unread: (path, size) => {
+                this.#forgetReplaced(path, "file");
                 if (this.#kept.files.get(path)?.bytes) this.#saver.put(path, undefined);
                 const refusal = this.#kept.setUnread(path, size);
                 this.#refused(path, refusal);
@@ -228,9 +229,12 @@ class KeptWorkspace implements Workspace {
                 else this.#publish(); // its notice is there already
             },
             folder: path => {
-                if (this.#kept.files.has(path)) this.#forget(path, "guest");
+                this.#forgetReplaced(path, "folder");
                 this.#kept.addFolder(path);
                 this.#publishSoon();
+            },
+            other: path => {
+                if (this.#kept.folders.has(path) && this.#kept.below(path).length === 0) this.#forgetAll(path, "guest");
             },
             removed: path => void this.#forgetAll(path, "guest"),
             gone: () => this.#detach(sync),
@@ -271,6 +275,13 @@ class KeptWorkspace implements Workspace {
     #detach(sync: GuestSync): void {
         sync.stop();
         if (this.#sync === sync) this.#sync = undefined;
+    }
+
+    /** Throws if nothing can be put at `path`. */
+    #destination(path: string): string {
+        const file = this.#kept.fileAbove(goodPath(path));
+        if (file !== undefined) throw notAFolder(file, path);
+        return path;
     }
 
     async #put(path: string, bytes: Uint8Array, by: WorkspaceChange["by"], executable?: boolean): Promise<void> {
@@ -326,9 +337,16 @@ class KeptWorkspace implements Workspace {
     #fromGuest(path: string, bytes: Uint8Array): void {
         const known = this.#kept.files.get(path)?.bytes;
         if (known && sameBytes(known, bytes)) return; // the echo of our own write
-        if (this.#kept.folders.has(path)) this.#forgetAll(path, "guest");
+        this.#forgetReplaced(path, "file");
         this.#keep(path, bytes, "guest");
         this.#publishSoon();
+    }
+
+    /** The guest has a `kind` at `path`, so it no longer has what would be in the way. Its reports come in any order. */
+    #forgetReplaced(path: string, kind: WorkspaceEntry["kind"]): void {
+        const { files, folders } = this.#kept;
+        const replaced = (kind === "file" ? folders : files).has(path) ? path : this.#kept.fileAbove(path);
+        if (replaced !== undefined) this.#forgetAll(replaced, "guest");
     }
 
     /**
@@ -340,16 +358,12 @@ class KeptWorkspace implements Workspace {
             if (this.#sync) await work(this.#sync);
             else for (const path of paths) this.#dirty.add(path);
         } catch (thrown) {
-            if (!isGone(thrown))
-                throw new DrydockError(
-                    "workspace.not-written",
-                    msg('The machine could not store "{path}": {reason}', {
-                        path: paths[0] ?? "",
-                        reason: textOf(thrown),
-                    }),
-                    msg("The file is kept in the browser. Check whether the machine's disk is full."),
-                    { cause: thrown },
-                );
+            if (isObstructed(thrown)) {
+                // the change is undone here too, or a moved file would be stored under neither name
+                this.#sync?.look([...paths, ...paths.flatMap(foldersAbove)]);
+                await this.#sync?.idle();
+            }
+            if (!isGone(thrown)) throw notWritten(paths[0] ?? "", thrown);
             for (const path of paths) this.#dirty.add(path);
         } finally {
             await Promise.all([this.#saver.idle(), this.#layout.idle()]);

@@ -8,7 +8,8 @@ import type { GuestFiles } from "../../machine/agent/agent";
 import { DrydockError, textOf } from "../../shared/errors";
 import { msg } from "../../shared/i18n/message";
 import { makeLink, readLinks, setMode, type GuestShell } from "./guest-links";
-import { isScript } from "./saved-files";
+import { clearObstacles } from "./obstacles";
+import { foldersAbove, isScript } from "./saved-files";
 import type { ArchiveEntry } from "./trash/archive";
 import { WORKSPACE, type Listing } from "./workspace";
 
@@ -26,6 +27,8 @@ export interface GuestNews {
     /** A file that is not read into the workspace, because it has no room there; size in bytes. */
     unread(path: string, size: number): void;
     folder(path: string): void;
+    /** A link or a special file. */
+    other(path: string): void;
     /** Removed, with everything below it. */
     removed(path: string): void;
     /** The guest no longer answers. Called once. */
@@ -38,6 +41,7 @@ const noNews: GuestNews = {
     changed: () => undefined,
     unread: () => undefined,
     folder: () => undefined,
+    other: () => undefined,
     removed: () => undefined,
     gone: () => undefined,
     problem: () => undefined,
@@ -80,8 +84,10 @@ export class GuestSync {
             if (before === undefined) return this.#fill(local);
             if (before !== this.lesson) await this.#exchange(before);
             this.#watch(); // later changes queue up behind this
-            if (before !== this.lesson) await this.#putAll(local);
-            else for (const path of local.dirty) await this.#putFrom(local, path);
+            if (before !== this.lesson) {
+                await this.#clearObstacles(local, [...local.files.keys(), ...local.folders]);
+                await this.#putAll(local);
+            } else await this.#putDirty(local);
             await this.#pullAll();
         });
     }
@@ -123,23 +129,32 @@ export class GuestSync {
         await Promise.all([...local.files].map(async ([path, { bytes }]) => bytes && this.#putFrom(local, path)));
     }
 
+    /** Removals come first, since a file may have taken the name of a folder, or a folder that of a file. */
+    async #putDirty(local: JoinedFiles): Promise<void> {
+        const { dirty, files, folders } = local;
+        for (const path of dirty) if (!files.has(path)) await this.#removeStale(path, folders.has(path));
+        const written = [...dirty].filter(path => files.has(path) || folders.has(path));
+        await this.#clearObstacles(local, written);
+        for (const path of written) await this.#putFrom(local, path);
+    }
+
     async #putFrom({ files, folders, executables }: JoinedFiles, path: string): Promise<void> {
-        if (folders.has(path)) return this.#replaceByFolder(path);
-        if (!files.has(path) && (await this.#holdsFiles(path))) return;
+        if (folders.has(path)) return this.guest.makeFolder(`${WORKSPACE}/${path}`);
         return this.#put(path, files.get(path)?.bytes, executables.has(path) || undefined);
     }
 
-    /** A folder that was deleted without a machine may hold links and large files, of which the trash has no copy. */
-    async #holdsFiles(path: string): Promise<boolean> {
+    /** Removes what the guest has at a path that is no file here. */
+    async #removeStale(path: string, isFolder: boolean): Promise<void> {
         const at = `${WORKSPACE}/${path}`;
-        if ((await this.guest.stat(at))?.kind !== "folder") return false;
-        return (await this.guest.list(at, { recursive: true })).some(({ kind }) => kind !== "folder");
+        const kind = (await this.guest.stat(at))?.kind;
+        if (kind === undefined || (isFolder && kind !== "file")) return;
+        // a folder that was deleted without a machine may hold links and large files, of which the trash has no copy
+        const inside = kind === "folder" ? await this.guest.list(at, { recursive: true }) : [];
+        if (inside.every(entry => entry.kind === "folder")) await this.guest.remove(at);
     }
 
-    async #replaceByFolder(path: string): Promise<void> {
-        const at = `${WORKSPACE}/${path}`;
-        if ((await this.guest.stat(at))?.kind === "file") await this.guest.remove(at);
-        await this.guest.makeFolder(at);
+    async #clearObstacles(local: JoinedFiles, paths: readonly string[]): Promise<void> {
+        for (const notice of await clearObstacles(this.guest, local, paths)) this.#news.problem(notice);
     }
 
     write(path: string, bytes: Uint8Array, executable?: boolean): Promise<void> {
@@ -244,7 +259,7 @@ export class GuestSync {
             await this.#pull(entry.path);
         }
         for (const path of [...local.files.keys(), ...local.folders])
-            if (!there.has(path) && !this.#pending.has(path)) this.#news.removed(path);
+            if (!there.has(path) && !this.#mustWait(path)) this.#news.removed(path);
     }
 
     /** Takes over what is at these paths in the guest. */
@@ -258,18 +273,34 @@ export class GuestSync {
     async #pull(path: string): Promise<void> {
         if (path === "" || this.#pending.has(path)) return;
         const entry = await this.guest.stat(`${WORKSPACE}/${path}`);
-        if (this.#stopped || this.#pending.has(path)) return;
+        if (this.#stopped || this.#mustWait(path, entry?.kind === "folder")) return;
         if (!entry) return this.#news.removed(path);
         if (entry.kind === "folder") return this.#news.folder(path);
-        if (entry.kind !== "file") return;
+        if (entry.kind !== "file") return this.#news.other(path);
         if (!this.#news.hasRoom(path, entry.size)) return this.#news.unread(path, entry.size);
         try {
             const bytes = await this.guest.read(`${WORKSPACE}/${path}`);
-            if (!this.#stopped && !this.#pending.has(path)) this.#news.changed(path, bytes, (entry.mode & 0o100) !== 0);
+            if (!this.#mustWait(path)) this.#news.changed(path, bytes, (entry.mode & 0o100) !== 0);
         } catch (thrown) {
             if (await this.guest.stat(`${WORKSPACE}/${path}`)) throw thrown;
-            this.#news.removed(path); // removed since the look
+            if (!this.#mustWait(path)) this.#news.removed(path); // removed since the look
         }
+    }
+
+    /**
+     * Whether news about `path` would undo a change that is on its way to the guest: that "app" is gone, while
+     * "app/main.py" waits to be written. If that change is above or below `path`, it is looked at again afterwards.
+     */
+    #mustWait(path: string, isFolder = false): boolean {
+        if (this.#pending.has(path)) return true;
+        const isBelow = (one: string): boolean => one.startsWith(`${path}/`);
+        const overlaps =
+            foldersAbove(path).some(one => this.#pending.has(one)) ||
+            (!isFolder && [...this.#pending.keys()].some(isBelow));
+        if (!overlaps) return false;
+        const { files, folders } = this.local();
+        this.look([path, ...[...files.keys(), ...folders].filter(isBelow)]);
+        return true;
     }
 
     #watch(): void {

@@ -1,8 +1,8 @@
 /** Reads a lesson's stored files. */
 import type { DrydockError } from "../../shared/errors";
 import type { WorkspaceStore } from "../../shared/storage/stores";
-import { damaged } from "./refusals";
-import { isPath } from "./saved-files";
+import { damaged, movedAside } from "./refusals";
+import { asideName, foldersAbove, isPath } from "./saved-files";
 import type { WorkspaceSaver } from "./workspace-saver";
 
 type Files = ReadonlyMap<string, Uint8Array>;
@@ -38,5 +38,22 @@ export async function readStored(
             onDamage(path, damaged(path, own !== undefined, thrown));
         }
     }
+    moveFilesAside(files, { saver, onDamage });
     return files;
+}
+
+/** The store takes any paths, so an earlier release or a class may have left both "app" and "app/main.py" in it. */
+function moveFilesAside(
+    files: Map<string, Uint8Array>,
+    { saver, onDamage }: Pick<StoredParts, "saver" | "onDamage">,
+): void {
+    const folders = new Set([...files.keys()].flatMap(foldersAbove));
+    for (const [path, bytes] of [...files].filter(([path]) => folders.has(path))) {
+        const to = asideName(path, one => files.has(one) || folders.has(one));
+        files.set(to, bytes).delete(path);
+        saver.protect(path); // in case the new name cannot be stored
+        saver.put(to, bytes);
+        saver.put(path, undefined);
+        onDamage(path, movedAside(path, to));
+    }
 }

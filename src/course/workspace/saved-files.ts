@@ -72,7 +72,12 @@ export class KeptFiles {
 
     /** Whether no file is in the way. */
     mayBeFolder(path: string): boolean {
-        return ![path, ...foldersAbove(path)].some(one => this.files.has(one));
+        return !this.files.has(path) && this.fileAbove(path) === undefined;
+    }
+
+    /** The file that is where `path` needs a folder. */
+    fileAbove(path: string): string | undefined {
+        return foldersAbove(path).find(one => this.files.has(one));
     }
 
     /** Folders with nothing in them. */
@@ -221,6 +226,13 @@ export function foldersAbove(path: string): string[] {
     const folders = [];
     for (let at = path.lastIndexOf("/"); at > 0; at = path.lastIndexOf("/", at - 1)) folders.push(path.slice(0, at));
     return folders;
+}
+
+/** A new name for a file or folder whose name is needed for one of the other kind. */
+export function asideName(path: string, isTaken: (path: string) => boolean): string {
+    let name = `${path}.moved`;
+    for (let number = 2; isTaken(name); number++) name = `${path}.moved-${number}`;
+    return name;
 }
 
 const tooLarge = (path: string) =>

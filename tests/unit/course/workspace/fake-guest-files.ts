@@ -61,6 +61,8 @@ export class FakeGuestFiles implements GuestFiles {
 
     async write(path: string, bytes: Uint8Array | string, options: { mode?: number } = {}): Promise<void> {
         await this.#turn();
+        this.#requireFoldersAbove(path);
+        if (this.folders.has(path)) throw new DrydockError("agent.exists", `${path}: file exists`, "");
         this.writes.push(path);
         if (options.mode !== undefined) this.modes.set(path, options.mode);
         this.#set(path, typeof bytes === "string" ? encodeText(bytes) : new Uint8Array(bytes));
@@ -93,6 +95,7 @@ export class FakeGuestFiles implements GuestFiles {
 
     async makeFolder(path: string): Promise<void> {
         await this.#turn();
+        this.#requireFoldersAbove(`${path}/`);
         this.#addFolders(`${path}/`);
         this.#report(path, "changed");
     }
@@ -126,6 +129,11 @@ export class FakeGuestFiles implements GuestFiles {
         const watcher = { path, onChange, onError };
         this.#watchers.add(watcher);
         return () => this.#watchers.delete(watcher);
+    }
+
+    #requireFoldersAbove(path: string): void {
+        if ([...this.contents.keys()].some(file => path.startsWith(`${file}/`)))
+            throw new DrydockError("agent.not-a-folder", `${path}: not a directory`, "");
     }
 
     #remove(path: string): void {
