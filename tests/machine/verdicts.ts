@@ -1,4 +1,4 @@
-/** `grades --verify` with a tiny course, for one right and two wrong hand-ins. */
+/** `grades`, which verifies by default, with a tiny course, for one right and two wrong hand-ins. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
@@ -48,16 +48,7 @@ export async function expectVerdicts(...flags: string[]): Promise<void> {
         for (const one of [course, folder]) rmSync(one, { recursive: true });
     });
 
-    const status = await grades.run([
-        folder,
-        "--course",
-        course,
-        "--verify",
-        ...flags,
-        "--json",
-        "--output",
-        join(folder, "out"),
-    ]);
+    const status = await grades.run([folder, "--course", course, ...flags, "--json", "--output", join(folder, "out")]);
 
     const { students } = JSON.parse(String(log.mock.lastCall![0])) as { students: { marks: [MarkPoints] }[] };
     const failed = (why: RegExp) => ({

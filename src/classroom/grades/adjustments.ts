@@ -31,6 +31,8 @@ const evidenceSchema = v.object({
     flags: v.array(flagSchema(v.string())),
     decisions: v.record(v.string(), decisionSchema),
     accepted: v.optional(v.array(v.string())),
+    /** Releases up to 1.2.0 wrote none, and counted every pass outside exams. */
+    counted: v.optional(v.array(v.string())),
     arrivals: arrivalsSchema,
     assessment: v.optional(assessmentSchema),
 });
@@ -41,6 +43,8 @@ const fileSchema = v.object({
     /** Of the export, in milliseconds since 1970. */
     at: v.number(),
     late: v.picklist(LATE_POLICIES),
+    /** The server ran with --no-verify. */
+    countsUnverified: v.optional(v.boolean()),
     /** Of every hand-in of the export, by its SHA-256. */
     evidence: v.optional(v.record(v.string(), evidenceSchema)),
     /** What release 1.0 wrote instead, by the same keys and then by step id. */

@@ -5,7 +5,7 @@ import { flagSentences, stepsToDecide, type Decision } from "../hand-in/copy-fla
 import type { Outline } from "../outline/outline";
 import { CopyFinder } from "./copies";
 import type { LatePolicy } from "./marking/lateness";
-import { passKey } from "./marking/mark";
+import { passKeysIn } from "./marking/mark";
 import { pointsOf, readMark, type GradedLesson, type Mark } from "./marks";
 import { LMS_NAMES, type Lms } from "./roster/layouts/layout";
 import { tidy } from "./roster/names";
@@ -44,11 +44,13 @@ export interface GradeOptions {
     only?: readonly GradedLesson[] | undefined;
     /** Default: as chosen for the board's export, or else "count". */
     late?: LatePolicy | undefined;
+    /** Challenges outside exams count as reported instead of being held. Default: as on the board of an export, or else false. */
+    countsUnverified?: boolean | undefined;
 }
 
 export function gradeClass(submissions: Submissions, own: Catalog, options: GradeOptions = {}): Grades {
     const { damaged, ignored, adjustments: board } = submissions;
-    const { roster, late = board?.late ?? "count" } = options;
+    const { roster, late = board?.late ?? "count", countsUnverified = board?.countsUnverified } = options;
     const { catalog, replace } = withOutlines(own, board?.outlines ?? []);
     // a drill earns no mark, and is no evidence of copying
     const isGraded = ({ id }: { id: string }): boolean => catalog.find(id) !== undefined || !own.isDrill?.(id);
@@ -62,6 +64,7 @@ export function gradeClass(submissions: Submissions, own: Catalog, options: Grad
     const students = [...new Set([...grouped, ...unread.keys()])].sort(byName).map(student => {
         const result = graded(student, unread.get(student) ?? [], catalog, { only, board, late });
         const marks = [...result.marks.values()];
+        if (countsUnverified) for (const { evidence } of marks) evidence.counted = passKeysIn(evidence.versions);
         if (copies && student.submissions.length > 0) {
             for (const mark of marks) mark.evidence.flags = copies.flagsOf(student, mark);
             result.notes.push(...copies.movesOf(student));
@@ -116,12 +119,9 @@ export function decideCopies({ marks }: GradedStudent, decision: Decision): bool
     return all.length > 0;
 }
 
-/** Counts the student's exam passes as reported, unless a replay fails them. */
+/** Counts the student's passes as reported, unless a replay fails them. */
 export function acceptUnverified({ marks }: GradedStudent): void {
-    for (const { evidence } of marks.values())
-        evidence.accepted = evidence.versions.flatMap(({ version, passed }) =>
-            Object.keys(passed).map(step => passKey(version, step)),
-        );
+    for (const { evidence } of marks.values()) evidence.accepted = passKeysIn(evidence.versions);
 }
 
 function layoutsOf(

@@ -12,6 +12,7 @@ import {
     countedIn,
     isHeld,
     markLesson,
+    passKeysIn,
     reviewLabel,
     type CopyState,
     type Evidence,
@@ -72,7 +73,7 @@ export interface MarkPoints {
     reported: number;
     possible: number;
     label: Label;
-    /** It is in no total and no gradebook until the instructor decides on its flags, or on an exam's unverified steps. */
+    /** It is in no total and no gradebook until the instructor decides on its flags, or on its unverified steps. */
     held: boolean;
     help: HelpUsed;
     steps: StepPoints[];
@@ -90,7 +91,9 @@ function evidenceIn(
     const exported = board?.evidence?.[submission.digest];
     const isExam = isExamLesson(handedAs);
     const outages = board?.outages ?? [{ since: -Infinity, until: Infinity }];
-    if (exported) return { ...exported, versions, isExam, outages, accepted: exported.accepted ?? [] };
+    const isOfEarlierRelease = exported ? !exported.counted : board !== undefined && !board.evidence;
+    const counted = isOfEarlierRelease ? passKeysIn(versions) : (exported?.counted ?? []);
+    if (exported) return { ...exported, versions, isExam, outages, accepted: exported.accepted ?? [], counted };
     // Canvas tells only that a whole upload was late
     const stated: [string, Adjustment][] = submission.submitter.late
         ? lesson.steps.map(({ id }) => [id, { lateness: "late" }])
@@ -111,6 +114,7 @@ function evidenceIn(
         decisions: {},
         isExam,
         accepted: [],
+        counted,
     };
 }
 
@@ -209,7 +213,7 @@ export function reasonsOf({ lesson, evidence, late, arrivals }: Mark): string[] 
         ...sentenceOn(
             lesson,
             steps.filter(({ unverified }) => unverified === "held"),
-            "the mark is held, because this exam work is not verified. Use --verify, decide on the board and export again, or count it with --accept-unverified.",
+            "the mark is held, because this work is not verified. Replay it, decide on the board and export again, or count it with --accept-unverified.",
         ),
         ...[...byReason].flatMap(([reason, found]) => sentenceOn(lesson, found, reason)),
     ];

@@ -78,6 +78,7 @@ export function evidenceOf(
         decisions: graded || lesson.project ? decisionsOf(db, key, lesson.version) : {},
         isExam,
         accepted: isExam ? acceptedPasses(db, key) : [],
+        counted: Object.keys(passes.received),
         ...(assessed && { assessment: assessed.assessment }),
         ...(assessed && lesson.project && projectEvidence(db, lesson, assessed)),
     };

@@ -4,9 +4,11 @@ import type { SandboxRouter, StartSandbox } from "../../authoring/solve/sandbox-
 import type { Lesson } from "../../course/format/lesson";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { StoredProgress } from "../../shared/storage/stores";
+import { DrydockError } from "../../shared/errors";
 import { english } from "../../shared/i18n/translate";
 import type { GradedStudent } from "../grades/grades";
-import { mergeVerdicts, withStatus, type Verdicts } from "../grades/marking/verdicts";
+import { mergeVerdicts, withStatus, type Verdict, type Verdicts } from "../grades/marking/verdicts";
+import { passKey } from "../grades/marking/mark";
 import { pointsOf, type Mark } from "../grades/marks";
 import { readFrozen } from "../../image/headless/frozen/folder";
 import { withFrozenCourses } from "../../image/headless/frozen/scope";
@@ -23,8 +25,10 @@ export interface ClassOptions extends VerifyOptions {
     earlier: VerdictFile;
     /** Replay only these, whatever was found before; the others keep their earlier verdicts. */
     only: readonly GradedStudent[] | undefined;
+    /** Leave the passes as they are that a board has verified, refuted, accepted or counted. */
+    trustsBoard?: boolean;
     jobs: number;
-    /** Called once before the first VM starts, with the lessons that will run. */
+    /** Called once before the first VM starts, with the lessons that will run. If it rejects, nothing is replayed. */
     prepare(lessons: readonly SourceLesson[]): Promise<void>;
     say: (line: string) => void;
 }
@@ -43,6 +47,20 @@ function addVerdicts({ mark: { evidence }, lesson: { version } }: Replay, found:
     evidence.verdicts = { ...evidence.verdicts, [version]: mergeVerdicts(evidence.verdicts[version] ?? {}, found) };
 }
 
+function undecidedIn(progress: StoredProgress, { evidence }: Mark): StoredProgress {
+    const { version } = progress;
+    const decided = [...evidence.accepted, ...((!evidence.isExam && evidence.counted) || [])];
+    const isUndecided = (step: string): boolean =>
+        !decided.includes(passKey(version, step)) && !isConclusive(evidence.verdicts[version]?.[step]);
+    return {
+        ...progress,
+        passed: Object.fromEntries(Object.entries(progress.passed).filter(([step]) => isUndecided(step))),
+    };
+}
+
+const isConclusive = (verdict: Verdict | undefined): boolean =>
+    verdict !== undefined && verdict.status !== "not-verified";
+
 /** Sets the verdicts of the students' marks. */
 export async function verifyClass(students: readonly GradedStudent[], options: ClassOptions): Promise<void> {
     const { catalog, earlier, only, say } = options;
@@ -53,19 +71,28 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
             const lesson = mark.lesson.challenge ? catalog.find(handedAs) : undefined;
             if (!lesson) continue;
             const stored = submission.lessons.find(({ id }) => id === handedAs)!.progress;
-            const { progress } = readProgress(stored, { ...lesson, id: handedAs });
+            const claimed = readProgress(stored, { ...lesson, id: handedAs }).progress;
+            const progress = options.trustsBoard ? undecidedIn(claimed, mark) : claimed;
             const keys = {
                 handIn: `${submission.digest} ${handedAs} ${lesson.digest()}`,
                 failures: JSON.stringify([student.name, student.id, submission.seed, handedAs, lesson.version]),
             };
             const replay = { student, mark, lesson, progress, keys };
-            const known = Object.keys(progress.passed).length === 0 ? {} : earlier.get(keys.handIn);
+            const known = Object.keys(claimed.passed).length === 0 ? {} : earlier.get(keys.handIn);
             if (known) addVerdicts(replay, mergeVerdicts(earlier.get(keys.failures) ?? {}, known));
-            const isOpen = !known || Object.values(known).some(({ status }) => status === "not-verified");
+            const isOpen = Object.keys(progress.passed).some(step => !isConclusive(known?.[step]));
             if (only ? only.includes(student) : isOpen) due.push(replay);
         }
     if (due.length === 0) return;
-    await options.prepare([...new Set(due.map(({ lesson }) => lesson))]);
+    try {
+        await options.prepare([...new Set(due.map(({ lesson }) => lesson))]);
+    } catch (thrown) {
+        if (!(thrown instanceof DrydockError)) throw thrown;
+        say(`This computer cannot replay challenges. ${thrown.message} ${thrown.advice}`);
+        return say(
+            "Their marks are held. To count them as reported, give --no-verify, or for an exam --accept-unverified.",
+        );
+    }
     const count = english("{count} {count, plural, one {challenge} other {challenges}}", { count: due.length });
     say(
         options.sandboxes

@@ -50,22 +50,26 @@ export const grades: Command = {
     summary: "turn students' hand-ins or projects into marks, a report and a filled-in gradebook",
     help: `npm run drydock -- grades FOLDER|ZIP|LIST [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
                           [--late POLICY] [--accept NAME]… [--refuse NAME]… [--accept-unverified] [--output FOLDER] [--work] [--json]
-                          [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]]
+                          [--verify | --no-verify] [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]
                           [--due TIME] [--mirror]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons; a zip from the board gets the board's marks. If a student handed in a lesson twice, the latest
-counts. A damaged file is named, and the others still count. A possible copy is flagged, and its mark is held until you decide. A mark
-that is not verified is self-reported: a student can edit their file. An exam's is held until it is verified or accepted.
+counts. A damaged file is named, and the others still count. A possible copy is flagged, and its mark is held until you decide.
+
+Each challenge is replayed in a fresh emulated VM without internet, with your checks, including those in hidden.yaml. A step that
+fails gets no points. One that cannot be verified says why, and its mark is held, as are all if this computer cannot replay.
+Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is new, changed or not verified. The marks of other lessons
+are self-reported: a student can edit their file.
 
 For a project, name it with --lesson. FOLDER or ZIP then has a folder or a zip for each student, or is your LMS's download. LIST
-is a text or CSV file with a name and a git address in each line. Each submission is tested in a fresh machine, and --student,
---jobs, --time-limit and --sandboxes need no --verify. Results are saved in runs/, so a second run continues the first.
+is a text or CSV file with a name and a git address in each line. Each submission is tested in a fresh machine. Results are
+saved in runs/, so a second run continues the first.
 
 What staff must mark or review is listed in ${MARKS_FILE}, and holds the mark. Fill in its Points and Comment, and run the command
 again. Each finished mark then has a file for its student in feedback/.
 
-Exits with status 0 if it wrote the marks. Exits with 1 if it could not, if a step failed --verify or could not be verified, or if
+Exits with status 0 if it wrote the marks. Exits with 1 if it could not, if a step failed verification or could not be verified, or if
 a project's test needs review.
 
   --course FOLDER       the course that the students took, unless it is Drydock's own; may be repeated
@@ -81,21 +85,19 @@ a project's test needs review.
                         Default: as chosen for the board's export, or else "count"
   --accept NAME         count this student's flagged work as their own, by name or ID; may be repeated
   --refuse NAME         give no points for this student's flagged steps; may be repeated
-  --accept-unverified   count exam steps that no replay has confirmed as reported, instead of holding their marks
+  --accept-unverified   count the steps that no replay has confirmed as reported, instead of holding their marks
   --due TIME            for git addresses: mark the last commit before this time, such as 2027-03-01T23:59 (local time, unless it
                         ends in Z or an offset). Students set their commits' dates themselves
   --output FOLDER       where the results go (default: grades)
   --work                also write each student's workspace and transcript into work/ there
   --json                print the marks as JSON in place of the summary
-  --verify              replay each challenge in a fresh emulated VM without internet, and run your checks, including those in
-                        hidden.yaml. A step that fails gets no points. One that cannot be verified says why, and keeps its
-                        points unless it is an exam's.
-                        Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is new, changed or not verified
+  --verify              for a zip from the board: also replay the steps that the board has decided, or counts without verification
+  --no-verify           replay no challenge. They count as reported, which can be forged, except that an exam's are held
   --student NAME        replay only this student, by name or ID, even if they were verified before; may be repeated
   --jobs N              how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as there is room for
   --time-limit MINUTES  for one student's challenge or project (default 30)
 
-With --sandboxes, --verify replays on a server, ${SANDBOX_JOBS.usual} challenges at a time unless --jobs says otherwise (at most ${SANDBOX_JOBS.most}). A challenge that
+With --sandboxes, replays run on a server, ${SANDBOX_JOBS.usual} challenges at a time unless --jobs says otherwise (at most ${SANDBOX_JOBS.most}). A challenge that
 needs more than a sandbox has is replayed in the VM, with the reason. Use it if your students worked on sandboxes.
 
 ${sandboxHelp}
@@ -105,6 +107,7 @@ ${mirrorHelp}`,
     async run(argv) {
         const options = gradesOptions(argv);
         const output = callerPath(options.output);
+        const verifies = !options["no-verify"];
         const roster = options.roster === undefined ? undefined : await openRoster(options.roster, output);
         const catalog = await readCatalog(options.course);
         const only =
@@ -114,7 +117,8 @@ ${mirrorHelp}`,
             output,
             due: options.due,
         });
-        const graded = gradeClass(submissions, catalog, { roster, only, late: options.late });
+        const countsUnverified = options.verify ? false : !verifies || undefined;
+        const graded = gradeClass(submissions, catalog, { roster, only, late: options.late, countsUnverified });
         if (submissions.read.length === 0) {
             console.error(summaryOf({ ...graded, missing: [] }, []).join("\n"));
             throw new DrydockError(
@@ -124,14 +128,13 @@ ${mirrorHelp}`,
             );
         }
         const projects = projectsOf(graded.students, catalog);
-        if (options.stray && !options.verify && projects.length === 0)
-            throw usage("grades", `--${options.stray} needs --verify`);
+        if (options.stray && !verifies && projects.length === 0)
+            throw usage("grades", `--${options.stray} has no effect with --no-verify`);
         await flagSimilar(projects);
         const marksPath = join(output, FILES.marks);
         const readSheet = async () => new MarksSheet(existsSync(marksPath) ? await readFile(marksPath) : undefined);
         (await readSheet()).applyTo(graded.students);
         applyDecisions(graded, options);
-        if (options["accept-unverified"]) graded.students.forEach(acceptUnverified);
         const column = options.column ?? (roster && onlyColumn(roster));
         if (column !== undefined && !only && graded.lessons.length > 1)
             throw usage(
@@ -148,10 +151,12 @@ ${mirrorHelp}`,
                 "Choose another --output.",
             );
         });
-        if (options.verify)
+        if (options.verify || (verifies && graded.lessons.some(({ challenge }) => challenge)))
             await withSandboxMachines(options.sandboxes, machines =>
                 verifyAll(graded, catalog, output, options, machines && new SandboxRouter(machines)),
             );
+        // only now, or the replays would pass over them
+        if (options["accept-unverified"]) graded.students.forEach(acceptUnverified);
 
         if (projects.length > 0)
             await testAll(projects, {
@@ -182,8 +187,10 @@ ${mirrorHelp}`,
         const isOpen = (mark: Mark): boolean =>
             mark.lesson.project
                 ? pointsOf(mark).label === "held: needs review"
-                : options.verify &&
-                  pointsOf(mark).steps.some(({ verdict }) => verdict && verdict.status !== "verified");
+                : verifies &&
+                  pointsOf(mark).steps.some(
+                      ({ verdict, unverified }) => unverified === "held" || (verdict && verdict.status !== "verified"),
+                  );
         return graded.students.some(({ marks }) => [...marks.values()].some(isOpen)) ? 1 : 0;
     },
 };
@@ -207,6 +214,7 @@ function gradesOptions(argv: string[]) {
             work: { type: "boolean", default: false },
             json: { type: "boolean", default: false },
             verify: { type: "boolean", default: false },
+            "no-verify": { type: "boolean", default: false },
             student: { type: "string", multiple: true },
             jobs: { type: "string" },
             "time-limit": { type: "string" },
@@ -228,8 +236,7 @@ function gradesOptions(argv: string[]) {
     const late = LATE_POLICIES.find(policy => policy === values.late);
     if (late !== values.late) throw usage("grades", `--late takes one of ${LATE_POLICIES.join(", ")}`);
     const stray = (["student", "jobs", "time-limit", "sandboxes"] as const).find(name => values[name] !== undefined);
-    // only a --course can have a project
-    if (stray && !values.verify && values.course.length === 0) throw usage("grades", `--${stray} needs --verify`);
+    if (values.verify && values["no-verify"]) throw usage("grades", "give either --verify or --no-verify");
     const due = values.due === undefined ? undefined : new Date(values.due);
     if (due && (!/^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(values.due!) || Number.isNaN(due.getTime())))
         throw usage("grades", "--due takes a date and a time, such as 2027-03-01T23:59");
@@ -333,6 +340,7 @@ async function verifyAll(
     await verifyClass(graded.students, {
         catalog,
         only,
+        trustsBoard: !options.verify && !only,
         openVm,
         sandboxes,
         earlier: new VerdictFile(join(output, FILES.verdicts)),

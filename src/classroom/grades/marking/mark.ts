@@ -24,6 +24,9 @@ import type { Verdict, Verdicts } from "./verdicts";
 /** The key of a step in one version of a lesson. */
 export const passKey = (version: number, step: string): string => `${version}/${step}`;
 
+export const passKeysIn = (versions: readonly VersionProgress[]): string[] =>
+    versions.flatMap(({ version, passed }) => Object.keys(passed).map(step => passKey(version, step)));
+
 export interface StepOverride {
     passed: boolean;
     /** null: the step's points less the cost of help if `passed`, otherwise 0. */
@@ -45,10 +48,14 @@ export interface Evidence<Who> {
     overrides: Readonly<Record<string, StepOverride>>;
     flags: readonly CopyFlag<Who>[];
     decisions: Readonly<Record<string, Decision>>;
-    /** An exam's mark is held until each pass is verified, overridden or accepted. */
     isExam: boolean;
     /** The passes that an instructor has accepted without verification, by `passKey`. */
     accepted: readonly string[];
+    /**
+     * A challenge's mark is held until each pass is verified, overridden or accepted. Outside exams, these passes need none
+     * of that: staff have turned verification off, or an earlier release has counted them. By `passKey`.
+     */
+    counted?: readonly string[];
     assessment?: Assessment | undefined;
 }
 
@@ -61,7 +68,7 @@ export interface MarkRules {
 /** "held": it waits for the instructor's decision. "other-variant": an exam's step, which no decision can make count. */
 export type CopyState = "held" | Decision | "other-variant";
 
-/** Of a challenge's pass that no replay has confirmed. "counted": it is not an exam's, so it needs no decision. */
+/** Of a challenge's pass that no replay has confirmed. "counted": it is among `Evidence.counted`. */
 export type UnverifiedState = "held" | "accepted" | "counted";
 
 export interface StepMark {
@@ -142,9 +149,13 @@ function copyStateOf({ flags, decisions }: Evidence<unknown>, step: string): Cop
     return decision !== "refused" && kinds.includes("variant") ? "other-variant" : decision;
 }
 
-function unverifiedStateOf({ isExam, accepted }: Evidence<unknown>, { version, step }: StepKey): UnverifiedState {
-    if (!isExam) return "counted";
-    return accepted.includes(passKey(version, step)) ? "accepted" : "held";
+function unverifiedStateOf(
+    { isExam, accepted, counted }: Evidence<unknown>,
+    { version, step }: StepKey,
+): UnverifiedState {
+    const key = passKey(version, step);
+    if (!isExam && counted?.includes(key)) return "counted";
+    return accepted.includes(key) ? "accepted" : "held";
 }
 
 function timingOf(evidence: Evidence<unknown>, counted: CountedWork<Verdict>, id: string): StepMark["timing"] {

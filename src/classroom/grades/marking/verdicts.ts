@@ -9,7 +9,7 @@ const verdictSchema = v.variant("status", [
     }),
     /** The work does not pass the checks: no points. */
     v.object({ status: v.literal("failed"), why: v.string() }),
-    /** The replay proves nothing either way: the reported points stand, or in an exam wait for a decision. */
+    /** The replay proves nothing either way: the reported points wait for a decision. */
     v.object({
         status: v.literal("not-verified"),
         why: v.string(),

@@ -15,6 +15,9 @@ reuseOwnCourse();
 
 type Files = Record<string, string | Uint8Array>;
 
+/** Verification has tests of its own. */
+const AS_REPORTED = { countsUnverified: true };
+
 const course = folderWith(tinyCourse);
 const catalog = await readCatalog([course]);
 afterAll(() => rmSync(course, { recursive: true }));
@@ -31,7 +34,7 @@ async function graded(works: Record<string, Work>, roster?: string) {
     const files = await Promise.all(
         Object.entries(works).map(async ([path, work]) => [path, await fileOf(work)] as const),
     );
-    const options = { roster: roster === undefined ? undefined : readRoster(encodeText(roster)) };
+    const options = { roster: roster === undefined ? undefined : readRoster(encodeText(roster)), ...AS_REPORTED };
     return gradeClass(await read(Object.fromEntries(files)), catalog, options);
 }
 
@@ -43,7 +46,7 @@ test("half points reach the total", async () => {
     const halves = Object.entries(tinyCourse).map(([path, text]) => [path, text.replace("points: 2", "points: 0.5")]);
     const lessons = await readCatalog([temporary(Object.fromEntries(halves) as Files)]);
     const work = { ...zoe, passed: ["tidy", "greet"], progress: { points: { tidy: 0.5, greet: 3 } } };
-    const { students } = gradeClass(await read({ "zoe.drydock-hand-in": await fileOf(work) }), lessons, {});
+    const { students } = gradeClass(await read({ "zoe.drydock-hand-in": await fileOf(work) }), lessons, AS_REPORTED);
     expect(students.map(totalOf)).toEqual([3.5]);
 });
 
@@ -172,14 +175,14 @@ describe("marks", () => {
             "readme.txt": "Lab 3",
         });
         const roster = readRoster(encodeText("Name\nZoë Müller\nSam O'Neil\nAlex Kim\nPat Lee\n"));
-        const { students, missing } = gradeClass(found, catalog, { roster });
+        const { students, missing } = gradeClass(found, catalog, { roster, ...AS_REPORTED });
         expect(students.map(one => [one.name, totalOf(one), one.problems])).toEqual([
             ["Alex Kim", 2, ["The file Alex Kim_3_assignsubmission_file/b.drydock-hand-in could not be read."]],
             ["Sam O'Neil", undefined, [expect.stringMatching(/no hand-in, only other files.*essay\.pdf/)]],
             ["Zoë Müller", undefined, [expect.stringMatching(/a\.drydock-hand-in could not be read/)]],
         ]);
         expect(missing.map(({ name }) => name)).toEqual(["Pat Lee"]);
-        expect(gradeClass(found, catalog).students.map(({ problems }) => problems.length)).toEqual([1]);
+        expect(gradeClass(found, catalog, AS_REPORTED).students.map(({ problems }) => problems.length)).toEqual([1]);
     });
 
     test("equal names stay apart, and match nobody among equal names on the roster", async () => {
@@ -227,7 +230,7 @@ describe("copies", () => {
         onTestFinished(() => log.mockRestore());
         const folder = temporary({ "in/a": await fileOf(zoe), "in/b": await fileOf({ ...alex, origin: 1 }) });
         const run = async (...flags: string[]) => {
-            await command.run([join(folder, "in"), "--course", course, "--output", folder, ...flags]);
+            await command.run([join(folder, "in"), "--course", course, "--output", folder, "--no-verify", ...flags]);
             const rows = readFileSync(join(folder, "grades.csv"), "utf8").trim().split("\r\n");
             return rows.slice(1).map(row => row.split(",").slice(2, 6).join());
         };
@@ -275,7 +278,7 @@ test("the command writes a table, a report, the gradebook and the work, with nam
         at("in/out"),
         "--work",
     ];
-    expect(await command.run([at("in"), ...args])).toBe(0);
+    expect(await command.run([at("in"), "--no-verify", ...args])).toBe(0);
     const text = (name: string) => readFileSync(at(`in/out/${name}`), "utf8");
     expect(text("gradebook.csv")).toBe("Name;Lab 1\nMüller, Zoë;2\nSam Park;\n");
     expect(text("grades.csv").split("\r\n").slice(1)).toEqual([
@@ -309,6 +312,7 @@ test("the command scales to --out-of, drops Canvas's late uploads on request, an
             join(folder, "roster.csv"),
             "--output",
             folder,
+            "--no-verify",
             ...flags,
         ]);
     await run("--column", "Lab", "--out-of", "12,5", "--late", "drop-late");
@@ -316,6 +320,14 @@ test("the command scales to --out-of, drops Canvas's late uploads on request, an
     expect(log.mock.calls.join()).toMatch(
         /from Canvas.*no LMS layout was recognised.*Alex Kim: .*received late, no points/s,
     );
-    for (const flag of ["--out-of=0", "--out-of=-5", "--out-of=1,000", "--out-of=", "--late=never"])
+    for (const flag of [
+        "--out-of=0",
+        "--out-of=-5",
+        "--out-of=1,000",
+        "--out-of=",
+        "--late=never",
+        "--verify",
+        "--jobs=2",
+    ])
         await expect(run(flag)).rejects.toMatchObject({ code: "cli.usage" });
 });

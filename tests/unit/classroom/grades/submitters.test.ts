@@ -29,6 +29,7 @@ async function grade(files: Record<string, string | Uint8Array>, roster?: string
     const folder = folderWith(files);
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const grades = gradeClass(await readSubmissions(folder), catalog, {
+        countsUnverified: true,
         roster: roster ? readRoster(encodeText(roster)) : undefined,
     });
     const { students } = grades;

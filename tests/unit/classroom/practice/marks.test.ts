@@ -136,7 +136,9 @@ describe("in hand-ins", () => {
         ];
         // as if Ben had done the drill in Ada's browser
         const folder = await folderOf([ada], [ben, { ...ben, id: drill, passed: ["repair"], origin: 1 }]);
-        const { lessons, students } = gradeClass(await readSubmissions(folder), await readCatalog([tinyWithDrill()]));
+        const { lessons, students } = gradeClass(await readSubmissions(folder), await readCatalog([tinyWithDrill()]), {
+            countsUnverified: true,
+        });
         expect(lessons.map(({ id }) => id)).toEqual([LESSON]);
         expect(students.map(one => [totalOf(one), one.problems, one.flags, one.notes])).toEqual([
             [2, [], [], []],

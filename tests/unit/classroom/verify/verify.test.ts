@@ -4,14 +4,15 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { abortable } from "../../../../src/shared/async/abort";
 import { DrydockError } from "../../../../src/shared/errors";
-import { gradeClass, totalOf } from "../../../../src/classroom/grades/grades";
+import { acceptUnverified, gradeClass, totalOf, type GradedStudent } from "../../../../src/classroom/grades/grades";
+import { pointsOf } from "../../../../src/classroom/grades/marks";
 import { readSubmissions } from "../../../../src/classroom/grades/submissions/submissions";
 import type { StoredProgress } from "../../../../src/shared/storage/stores";
 import { readCatalog } from "../../../../src/classroom/verify/catalog";
 import type { ReplayVm } from "../../../../src/classroom/verify/replay-vm";
 import { VerdictFile } from "../../../../src/classroom/verify/verdict-file";
 import { verify } from "../../../../src/classroom/verify/verify";
-import { verifyClass } from "../../../../src/classroom/verify/verify-class";
+import { verifyClass, type ClassOptions } from "../../../../src/classroom/verify/verify-class";
 import {
     checked,
     fileOf,
@@ -45,6 +46,7 @@ async function verdict(work: Partial<Work>, open = fakeVm, { milliseconds = 60_0
     return greet!.status === "verified" ? "verified" : `${greet!.status}: ${greet!.why}`;
 }
 
+const lost = () => Promise.reject(new DrydockError("agent.gone", "The VM is gone.", "Try again."));
 const honest = [...ran("solve"), ...ran("properly"), ...checked("greet")];
 const command = (text: string) => ({ kind: "command", at: 1, terminal: 1, command: text, code: 0 }) as const;
 
@@ -102,8 +104,6 @@ test("a cluster is started before the first command, which goes to its own termi
 });
 
 describe("a fault of ours is never a zero", () => {
-    const lost = () => Promise.reject(new DrydockError("agent.gone", "The VM is gone.", "Try again."));
-
     test.each<[string, Partial<ReplayVm>, string]>([
         ["a lost VM", { openShell: lost }, "The VM is gone."],
         [
@@ -190,4 +190,49 @@ test("a failed verdict stands if the VM is lost in a second run, or for a second
     expect([await run(true), await run(false)]).toEqual([0, 0]);
     writeFileSync(join(folder, "b"), await fileOf({ ...work, at: 2, events: honest }));
     expect([await run(false), await run(true)]).toEqual([0, 3]);
+});
+
+describe("a forged pass", () => {
+    async function forger(events = checked("greet")) {
+        const folder = folderWith({ a: await fileOf({ name: "A", seed: 1, passed: ["greet"], events }) });
+        folders.push(folder);
+        const [student] = gradeClass(await readSubmissions(folder), catalog).students as [GradedStudent];
+        const said: string[] = [];
+        const replay = (options: Partial<ClassOptions>) =>
+            verifyClass([student], {
+                ...{ catalog, only: undefined, jobs: 1, milliseconds: 60_000, async prepare() {} },
+                earlier: new VerdictFile(join(folder, "verdicts.json")),
+                openVm: async (_, signal) => fakeVm(signal),
+                say: line => said.push(line),
+                ...options,
+            });
+        const mark = student.marks.values().next().value!;
+        return { student, mark, said, replay, result: () => [totalOf(student), pointsOf(mark).label] };
+    }
+    const HELD = [undefined, "held: not verified"];
+
+    test("is held before a replay, and after one that its author breaks, until staff accept it", async () => {
+        const { student, replay, result } = await forger([...ran("true"), ...checked("greet")]);
+        expect(result()).toEqual(HELD);
+        await replay({ openVm: async (_, signal) => fakeVm(signal, { openShell: lost }) });
+        expect(result()).toEqual(HELD);
+        acceptUnverified(student);
+        expect(result()).toEqual([3, "self-reported, could not be verified"]);
+    });
+
+    test("stays held on a computer that cannot replay, which says so", async () => {
+        const { replay, result, said } = await forger();
+        await replay({ prepare: () => Promise.reject(new DrydockError("image.missing", "No image.", "Build it.")) });
+        expect(result()).toEqual(HELD);
+        expect(said.join(" ")).toMatch(/cannot replay challenges\. No image\. Build it\. .*--no-verify/);
+    });
+
+    test("that a board has counted is replayed only on request", async () => {
+        const { mark, replay, result } = await forger();
+        mark.evidence.counted = [`${mark.lesson.version}/greet`];
+        await replay({ trustsBoard: true });
+        expect(result()).toEqual([3, "self-reported"]);
+        await replay({});
+        expect(result()).toEqual([0, "failed verification"]);
+    });
 });
