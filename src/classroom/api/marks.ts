@@ -21,6 +21,8 @@ const markChangeSchema = v.variant("kind", [
     /** null: the mark was removed. */
     v.object({ kind: v.literal("marked"), step: shortId, points: v.nullable(v.number()) }),
     v.object({ kind: v.literal("adjustment"), points: v.number(), note: v.string() }),
+    /** `pushedAt`: when the commit was pushed, which decides whether it is late. */
+    v.object({ kind: v.literal("submission"), commit: v.string(), pushedAt: time }),
     v.object({ kind: v.literal("release"), released: v.boolean() }),
     /** Of an exam's unverified passes. */
     v.object({ kind: v.literal("acceptance"), accepted: v.boolean() }),
@@ -31,7 +33,7 @@ export type MarkChange = v.InferOutput<typeof markChangeSchema>;
 
 const markEventSchema = v.object({
     at: time,
-    /** The name that the member of staff had then. null for a replay, and for an override from before names were saved. */
+    /** The name that the member of staff had then, or the student's who chose a submission. null for a replay, and for an override from before names were saved. */
     by: v.nullable(v.string()),
     change: markChangeSchema,
 });

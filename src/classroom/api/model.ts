@@ -36,6 +36,29 @@ export const overrideSchema = v.object({
 });
 export type Override = v.InferOutput<typeof overrideSchema>;
 
+/** `at`: when its push began. */
+export const submissionSchema = v.object({ commit: v.string(), at: time, daysLate: count });
+
+/** "teams": staff have yet to confirm the roster's. "confirmation": nobody has confirmed the student as a member. */
+const waitingSchema = v.picklist(["teams", "confirmation"]);
+export type Waiting = v.InferOutput<typeof waitingSchema>;
+
+export const projectStatusSchema = v.object({
+    lesson: lessonId,
+    /** The team's. */
+    due: v.nullable(time),
+    submission: v.nullable(submissionSchema),
+    /** `main` has a later push, which does not count. */
+    hasLaterPush: v.boolean(),
+    /** Its results have been released, so only staff can change the submission. */
+    isLocked: v.boolean(),
+    /** Why the student has no repository yet. */
+    waitsFor: v.nullable(waitingSchema),
+    /** Those who have claimed a teammate's name, and whom the student can confirm. */
+    unconfirmed: v.array(v.object({ student: studentId, name: v.string() })),
+});
+export type ProjectStatus = v.InferOutput<typeof projectStatusSchema>;
+
 /** What a student's page shows of the class. */
 export const studentViewSchema = v.object({
     about: aboutSchema,
@@ -45,6 +68,10 @@ export const studentViewSchema = v.object({
     seed: v.string(),
     assignments: v.array(assignmentSchema),
     overrides: v.array(v.object({ lesson: lessonId, step: shortId, ...overrideSchema.entries })),
+    /** Those that are assigned or begun; left out if there are none. */
+    projects: v.exactOptional(v.array(projectStatusSchema)),
+    /** The lessons whose feedback is there; left out if there are none. */
+    feedback: v.exactOptional(v.array(lessonId)),
     /** Left out if the class has none. */
     exams: v.exactOptional(v.array(studentExamSchema)),
     /** Place in the queue of raised hands, from 1; null if the hand is down. */
@@ -134,7 +161,11 @@ export const boardStudentSchema = v.object({
     /** The id of the conversation's latest message, and how many of the student's are unread. Left out without any. */
     messages: v.exactOptional(v.object({ latest: count, unread: count })),
     section: v.exactOptional(v.string()),
+    /** Its name. */
     team: v.exactOptional(v.string()),
+    teamId: v.exactOptional(count),
+    /** They reach none of their team's work until staff or a teammate confirm them. */
+    unconfirmed: v.exactOptional(v.literal(true)),
     extensions: v.exactOptional(v.array(v.object({ lesson: lessonId, due: time }))),
 });
 export type BoardStudent = v.InferOutput<typeof boardStudentSchema>;
@@ -280,6 +311,8 @@ export const settingsSchema = v.object({
     sectionDues: v.exactOptional(v.array(v.object({ section: v.string(), lesson: lessonId, due: time }))),
     /** Lessons and parts in use that the course has changed, and that are still marked as before; left out if none. */
     courseChanges: v.exactOptional(count),
+    /** Students whose group on the roster waits for an instructor; left out if none. */
+    undecidedTeams: v.exactOptional(count),
     /** Whose board this is, unless the operator's. */
     viewer: v.exactOptional(staffSchema),
     viewerId: v.exactOptional(count),

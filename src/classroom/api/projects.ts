@@ -1,9 +1,10 @@
-/** The routes for projects, teams, and marking by hand. git has its own; see server/projects/git-endpoint.ts. */
+/** The routes for projects, and for marking by hand. git has its own; see server/projects/git-endpoint.ts. */
 import * as v from "valibot";
 import { itemResultSchema } from "../../course/project/results";
 import { feedbackSchema } from "./feedback";
-import { count, lessonId, note, nothing, personName, revision, shortId, studentId, time } from "./fields";
+import { count, lessonId, note, nothing, revision, shortId, studentId, time } from "./fields";
 import { LIMITS } from "./limits";
+import { projectStatusSchema, submissionSchema } from "./model";
 import { route } from "./route";
 
 const points = v.pipe(v.number(), v.minValue(0, "must be 0 or more"), v.maxValue(1e6));
@@ -11,19 +12,27 @@ const text = v.pipe(note, v.nonEmpty("must not be empty"));
 const path = v.pipe(v.string(), v.maxLength(400));
 const work = v.object({ student: studentId, lesson: lessonId });
 
-const submissionSchema = v.object({ commit: v.string(), at: time, daysLate: count });
+const commit = v.pipe(v.string(), v.maxLength(64));
+
+/** Percent of the earned points that lateness costs. */
+const cost = v.number();
 
 const ownWorkSchema = v.object({
     /** null unless the lesson is a project. */
     repository: v.nullable(
         v.object({
+            ...v.omit(projectStatusSchema, ["lesson"]).entries,
             team: v.nullable(v.string()),
             members: v.array(v.string()),
-            due: v.nullable(time),
             latePercent: v.number(),
-            submission: v.nullable(submissionSchema),
-            /** `main` has a later push, which does not count. */
-            hasLaterPush: v.boolean(),
+            /** Who chose the submission, by their push or otherwise. */
+            chosenBy: v.nullable(v.string()),
+            /** Of the submission. */
+            cost,
+            /** The last push to `main`, if the team may still `submit` it. */
+            offer: v.nullable(v.object({ ...submissionSchema.entries, cost })),
+            /** What would become of a push now. "later-day": it adds a late day, so it counts only after a `submit`. */
+            nextPush: v.object({ outcome: v.picklist(["submitted", "later-day", "locked"]), daysLate: count, cost }),
         }),
     ),
     /** null until it is released. */
@@ -53,12 +62,24 @@ const markingRowSchema = v.object({
     team: v.nullable(v.string()),
     /** Of a project. */
     submission: v.nullable(submissionSchema),
+    /** `main` has a later push, which does not count. */
+    hasLaterPush: v.boolean(),
+    /** The team's. Its mark cannot be released before. */
+    due: v.nullable(time),
     /** Identifies the commit or the answers that a mark is for. */
     revision,
     answers: v.array(v.object({ ask: v.string(), text: v.string() })),
     result: v.optional(itemResultSchema),
-    /** `isOutdated`: it was given for earlier work, and does not count. */
-    mark: v.nullable(v.object({ ...handMarkSchema.entries, by: v.string(), version: count, isOutdated: v.boolean() })),
+    /** `isOutdated`: it does not count, because it was given for other work, or `outOf` other points. */
+    mark: v.nullable(
+        v.object({
+            ...handMarkSchema.entries,
+            by: v.string(),
+            version: count,
+            isOutdated: v.boolean(),
+            outOf: v.optional(v.number()),
+        }),
+    ),
     /** null: it is still to be marked. */
     points: v.nullable(v.number()),
     isReleased: v.boolean(),
@@ -89,13 +110,24 @@ const submittedSchema = v.object({
     /** Why there are no files, or what was left out; sentences. */
     notes: v.array(v.string()),
     /** Oldest first, each with the commits that were new. `student` is null if they were deleted, or the caller may not see them. */
-    pushes: v.array(v.object({ student: v.nullable(studentId), at: time, commits: v.array(commitSchema) })),
+    pushes: v.array(
+        v.object({
+            student: v.nullable(studentId),
+            at: time,
+            /** The new commit of `main`, which staff can choose as the submission; null if the push left `main` alone. */
+            head: v.nullable(v.string()),
+            commits: v.array(commitSchema),
+        }),
+    ),
     adjustments: v.array(v.object({ student: studentId, ...adjustmentSchema.entries })),
 });
 export type Submitted = v.InferOutput<typeof submittedSchema>;
 
 export const projectRoutes = {
     "own-work": route("student", v.object({ lesson: lessonId }), ownWorkSchema),
+
+    /** Replaces the team's submission with a later push. Refused unless `cost` is what that costs, so the student has seen it. */
+    submit: route("student", v.object({ lesson: lessonId, commit, cost }), nothing),
 
     /** Replaces the student's earlier one. It opens only their repositories, and the server keeps only its hash. */
     "git-password": route("student", nothing, v.object({ password: v.string() })),
@@ -131,6 +163,10 @@ export const projectRoutes = {
         nothing,
     ),
 
+    /** The `head` of any of the team's pushes, also after a release. It is as late as that push was. */
+    "board/choose-submission": route("instructor", v.object({ ...work.entries, commit }), nothing),
+
+    /** Released marks keep the late percentage that they had. */
     "board/project-settings": route(
         "instructor",
         v.object({ lesson: lessonId, ...projectSettingsSchema.entries }),
@@ -144,21 +180,17 @@ export const projectRoutes = {
         nothing,
     ),
 
-    /** Releases each mark that is not held, unless an extension is running. `waiting`: how many students are left. False withdraws all. */
+    /**
+     * Releases the marks of these students' teams, or of all, except those that are held or not yet due. False withdraws
+     * them. `waiting`: how many of the students are left, and `notDue` how many of those for their due date.
+     */
     "board/release": route(
         "instructor",
-        v.object({ lesson: lessonId, released: v.boolean() }),
-        v.object({ released: count, waiting: count }),
-    ),
-
-    /** null takes them out of their team. Projects that are due or released keep their teams, unless it is `retroactive`. */
-    "board/team": route(
-        "instructor",
         v.object({
-            students: v.pipe(v.array(studentId), v.maxLength(LIMITS.students)),
-            team: v.nullable(personName),
-            retroactive: v.optional(v.boolean(), false),
+            lesson: lessonId,
+            released: v.boolean(),
+            students: v.optional(v.pipe(v.array(studentId), v.maxLength(LIMITS.students))),
         }),
-        nothing,
+        v.object({ released: count, waiting: count, notDue: count }),
     ),
 };

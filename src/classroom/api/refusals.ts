@@ -28,6 +28,8 @@ export const REFUSALS = {
     "class.claimed": 409,
     /** The work or its mark has changed since the board loaded it. */
     "class.outdated": 409,
+    /** The student has their results, and the request would be of no use without reopening their work. */
+    "class.released": 409,
     /** A limit on students, lessons, reports or the size of progress. */
     "class.quota": 409,
     "class.too-large": 413,

@@ -38,6 +38,7 @@ import { questionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
 import { practiceRoutes } from "./practice";
 import { route } from "./route";
 import { statisticsRoutes } from "./statistics";
+import { teamRoutes } from "./teams";
 import { termRoutes } from "./term-routes";
 import {
     checkResultsSchema,
@@ -312,6 +313,7 @@ export const routes = {
     ...statisticsRoutes,
     ...practiceRoutes,
     ...projectRoutes,
+    ...teamRoutes,
 };
 
 type Routes = typeof routes;

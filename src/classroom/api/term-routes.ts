@@ -32,10 +32,18 @@ export const termRoutes = {
     /** Replaces an assigned lesson's due date for a section; null returns to the class's. */
     "board/section-due": route("instructor", v.object({ section, lesson: lessonId, due: v.nullable(time) }), nothing),
 
-    /** A later due date for one student; null removes it. */
+    /**
+     * A later due date for one student, or in a project for their team; null removes it. After a release, one that has
+     * not ended is refused with "class.released", unless `reopen` withdraws the release and lets them submit again.
+     */
     "board/extension": route(
         "instructor",
-        v.object({ student: studentId, lesson: lessonId, due: v.nullable(time) }),
+        v.object({
+            student: studentId,
+            lesson: lessonId,
+            due: v.nullable(time),
+            reopen: v.optional(v.boolean(), false),
+        }),
         nothing,
     ),
 

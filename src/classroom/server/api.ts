@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { GIT_PATH } from "../../shared/domain/class-git";
 import type { GitEndpoint } from "./projects/git-endpoint";
 import { projectHandlers } from "./projects/project-handlers";
+import { teamHandlers } from "./projects/teams/team-handlers";
 import { markingHandlers } from "./projects/marking-handlers";
 import { DrydockError, messageOf } from "../../shared/errors";
 import { msg } from "../../shared/i18n/message";
@@ -63,6 +64,7 @@ const handlers = {
     ...practiceHandlers,
     ...projectHandlers,
     ...markingHandlers,
+    ...teamHandlers,
 };
 
 /** A refused body up to this size is read and dropped: closing during the upload would hide the refusal from a browser. */

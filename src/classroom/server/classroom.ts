@@ -1,5 +1,8 @@
 /** A running class: its data, and what the pages are told of it. */
-import { releasedAt } from "./projects/data/settings";
+import { isReleased } from "./projects/data/releases";
+import { isConfirmed, storedTeam, teamOf } from "./projects/data/teams";
+import { feedbackFor, projectStatus } from "./projects/own-work";
+import { countUndecided } from "./projects/teams/roster-teams";
 import { GitStore } from "./projects/git-store";
 import { isExamLesson } from "../../course/format/lesson-address";
 import type { Stop } from "../../shared/async/lifetime";
@@ -20,7 +23,7 @@ import { assignmentsOf, extensionsOf, sectionDues } from "./data/due-dates";
 import { listFiles } from "./data/files";
 import { handOf, placeInQueue } from "./data/hands";
 import { overridesOf } from "./data/overrides";
-import { loadProgress, type WorkKey } from "./data/progress";
+import { lessonsOf, loadProgress, type WorkKey } from "./data/progress";
 import { reportById, reportsOf } from "./data/reports";
 import { assignments, classRow, isInstructorSecret } from "./data/settings";
 import { OPERATOR, staffBySecret, type Staff } from "./data/staff";
@@ -178,18 +181,28 @@ export class Classroom {
     view({ id, name, seed }: Student): StudentView {
         const exams = studentExams(this, id);
         const hand = handOf(this.db, id);
+        // a removed lesson stays assigned for its marks, but cannot be opened
+        const assigned = assignmentsOf(this.db, id).filter(({ lesson }) => this.catalog.current(lesson));
+        const own = [...new Set([...assigned.map(({ lesson }) => lesson), ...lessonsOf(this.db, id)])].flatMap(
+            lesson => (this.catalog.current(lesson) && !isExamLesson(lesson) && this.catalog.lesson(lesson)) || [],
+        );
+        const projects = own.flatMap(({ id: lesson, project }) =>
+            project ? projectStatus(this.db, teamOf(this.db, { student: id, lesson })) : [],
+        );
+        const feedback = own.flatMap(lesson => (feedbackFor(this.db, id, lesson) ? lesson.id : []));
         return {
             about: this.about(),
             student: id,
             name,
             seed,
-            // a removed lesson stays assigned for its marks, but cannot be opened
-            assignments: assignmentsOf(this.db, id).filter(({ lesson }) => this.catalog.current(lesson)),
+            assignments: assigned,
+            ...(projects.length > 0 && { projects }),
+            ...(feedback.length > 0 && { feedback }),
             // those in an exam or a project come with its released results
             overrides: overridesOf(this.db, id).filter(
                 ({ lesson }) =>
                     !isExamLesson(lesson) &&
-                    (!this.catalog.lesson(lesson)?.project || releasedAt(this.db, { student: id, lesson })),
+                    (!this.catalog.lesson(lesson)?.project || isReleased(this.db, { student: id, lesson }, true)),
             ),
             ...(exams.length > 0 && { exams }),
             hand: placeInQueue(this.db, id),
@@ -211,6 +224,7 @@ export class Classroom {
         const dues = sectionDues(this.db);
         const verifying = verification?.onBoard(this);
         const courseChanges = this.catalog.changedTargets.length;
+        const undecidedTeams = countUndecided(this.db);
         return {
             about: this.about(),
             joinCode: formatCode(classRow(this.db).joinCode),
@@ -223,6 +237,7 @@ export class Classroom {
             ...(verifying && { verifying }),
             ...(dues.length > 0 && { sectionDues: dues }),
             ...(courseChanges > 0 && { courseChanges }),
+            ...(undecidedTeams > 0 && { undecidedTeams }),
         };
     }
 
@@ -294,7 +309,8 @@ export class Classroom {
             hand: handOf(this.db, id),
             ...messagesOnBoard(this.db, id),
             ...(section !== null && { section }),
-            ...(team && { team }),
+            ...(team !== null && { team: storedTeam(this.db, team)!.name, teamId: team }),
+            ...(team !== null && !isConfirmed(this.db, id) && { unconfirmed: true }),
             ...(extensions.length > 0 && { extensions }),
         };
     }

@@ -1,7 +1,6 @@
 /** The routes that take a code in place of a token. */
 import { msg } from "../../shared/i18n/message";
-import { lessonsOf } from "./data/progress";
-import { takeTeams } from "./roster";
+import { takeRosterTeam } from "./projects/teams/roster-teams";
 import { formatCode, normalizeCode } from "../api/codes";
 import { nameKey } from "../api/name-key";
 import type { Classroom } from "./classroom";
@@ -90,12 +89,11 @@ export const joiningHandlers: Handlers<"anyone"> = {
             const student = addStudent(db, { ...identity, seed, code }, room.now());
             noteBroughtSeed(db, student, seed);
             setSection(db, student.id, room.roster?.sectionOf(student.entry) ?? null);
-            takeTeams(db, room.roster, [student]);
+            takeRosterTeam(db, student);
             signIn(db, student.id, token);
             return student;
         });
         room.publishStudent(student.id);
-        for (const lesson of lessonsOf(db, student.id)) room.publishResult({ student: student.id, lesson });
         room.publishFlags(student);
         return { view: room.view(student), personalCode: formatCode(code) };
     },

@@ -1,5 +1,5 @@
 /** A student's mark in one lesson or several, for an LMS and for an exam's results. */
-import { releasedAt } from "./projects/data/settings";
+import { isReleased } from "./projects/data/releases";
 import { needsStaff } from "../grades/marking/assessment";
 import { hadHelp } from "../../course/runner/scoring/help";
 import { sumPoints } from "../../course/runner/scoring/score";
@@ -46,7 +46,7 @@ export function markOf(
         (lesson, at) =>
             needsStaff(lesson) &&
             marks[at]!.steps.some(({ marked, timing }) => (lesson.project ? timing : marked !== undefined)) &&
-            releasedAt(db, { student, lesson: lesson.id }) === undefined,
+            !isReleased(db, { student, lesson: lesson.id }, lesson.project === true),
     );
     const times = steps.flatMap(({ timing, points }) => (timing && points > 0 ? timing.doneAt : []));
     return {

@@ -24,7 +24,8 @@ import { LiveEndpoint } from "./live/endpoint";
 import { LtiService } from "./lti/service";
 import type { Log } from "./operations/log";
 import { publishedLessons } from "./published-lessons";
-import { replaceRoster, takeTeams } from "./roster";
+import { countUndecided, followRoster } from "./projects/teams/roster-teams";
+import { replaceRoster } from "./replace-roster";
 import { ownerOfToken } from "./sandboxes";
 import type { Verifier } from "./verification/queue";
 
@@ -123,7 +124,14 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         for (const room of classes.all()) {
             await loadCourses(room, tell);
             await loadOutline(room);
-            await room.db.write(() => takeTeams(room.db, room.roster, allStudents(room.db)));
+            // an earlier release stored nothing for those who had not joined, and knew fewer headings
+            await room.db.write(() =>
+                followRoster(room.db, { before: room.roster, roster: room.roster }, allStudents(room.db), now()),
+            );
+            if (countUndecided(room.db) > 0)
+                tell(
+                    "The roster's groups would make or change teams. Confirm them on the board, under People > Teams.",
+                );
             if (room.catalog.changedTargets.length > 0)
                 tell(
                     `The course has changed, and ${room.about().title} keeps its marks as they were. ` +

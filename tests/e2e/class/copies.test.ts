@@ -41,7 +41,7 @@ test("the instructor finds the copy, decides on it, and reads the mark's history
     }
     await dialog.getByLabel("Note for the history").fill("<b>He said so.</b>");
     await press(dialog, "Refuse as a copy");
-    await shows(dialog, /^Operator refused ".+" as a copy/);
+    await shows(dialog, /^Instructor refused ".+" as a copy/);
     await shows(dialog, "<b>He said so.</b>");
     await shows(dialog, "0 of 10 points");
     await press(dialog, "Withdraw the decision");

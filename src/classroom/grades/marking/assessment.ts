@@ -22,12 +22,23 @@ const DAY = 24 * 60 * 60_000;
 export const daysLate = (at: number, due: number | null): number =>
     due === null ? 0 : Math.max(0, Math.ceil((at - due) / DAY));
 
+/** What lateness is judged by. */
+export interface Terms {
+    due: number | null;
+    /** For each late day. */
+    latePercent: number;
+}
+
+/** Percent of the earned points, for work that was handed in at this time. */
+export const latePenalty = (at: number, { due, latePercent }: Terms): number =>
+    Math.min(100, sumPoints([daysLate(at, due) * latePercent]));
+
 export function assessedTotal(
     earned: number,
     possible: number,
-    { latePenalty = 0, adjustment }: Omit<Assessment, "marks">,
+    { latePenalty: percent = 0, adjustment }: Omit<Assessment, "marks">,
 ): number {
-    const total = sumPoints([earned * (1 - Math.min(100, latePenalty) / 100), adjustment?.points ?? 0]);
+    const total = sumPoints([earned * (1 - Math.min(100, percent) / 100), adjustment?.points ?? 0]);
     return Math.min(possible, Math.max(0, total));
 }
 

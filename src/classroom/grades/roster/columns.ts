@@ -29,7 +29,7 @@ export function rolesByHeading(row: readonly string[]): (Role | undefined)[] {
 
 /** The heading of a column of groups that submit together. */
 export const GROUP =
-    /^(groups?|teams?|(group|team) name|gruppen?|groupes?|equipe|grupos?|equipo|grupp[oi]|groep(en)?)$/;
+    /^((project|assignment) ?)?(group|team)(s| ?(name|id|number|no|nr))?$|^(projekt)?gruppen?$|^(groupes?|equipe|grupos?|equipo)( d[eou] (projet|proyecto|projeto))?$|^(grupp[oi]|(project)?groep(en)?)$/;
 
 /** The heading of a column of sections. */
 export const SECTION = /^((course |lab )?sections?( name)?|abschnitt|sektion|seccion|secao|sezione|sectie|turma)$/;

@@ -46,6 +46,10 @@ const RECOGNISERS = [brightspace, blackboard, moodleWorksheet, canvas, moodle, g
 
 const SKIPPED_SHOWN = 10;
 
+/** A student's first group is their team: a project's before any other, and its name before its number. */
+const groupRank = (heading: string): number =>
+    (/pro[jy]e|assignment/.test(heading) ? 0 : 2) + Number(/(id|number|no|nr)$/.test(heading));
+
 /** Throws "roster.empty" or "roster.encoding", and as `readSheet` does. */
 export function readRoster(bytes: Uint8Array): Roster {
     const read = readSheet(bytes);
@@ -56,9 +60,10 @@ export function readRoster(bytes: Uint8Array): Roster {
     const lmsRows = new Set([layout.pointsRow, ...(layout.otherRows ?? []), ...(layout.testUsers ?? [])]);
     const body = new Set(table.body.filter(row => !lmsRows.has(row) && studentIn(row, layout)));
     const isStudent = studentRowTest([...body], layout);
-    const groupColumns = [...table.header.keys()].filter(
-        at => GROUP.test(headingKey(table.header[at]!)) || layout.groupColumns?.includes(at),
-    );
+    const headings = table.header.map(headingKey);
+    const groupColumns = [...headings.keys()]
+        .filter(at => GROUP.test(headings[at]!) || layout.groupColumns?.includes(at))
+        .sort((one, other) => groupRank(headings[one]!) - groupRank(headings[other]!));
     const students = new Map<string, RosterStudent>();
     const skipped: number[] = [];
     for (const [at, row] of rows.entries()) {
@@ -93,6 +98,9 @@ export function readRoster(bytes: Uint8Array): Roster {
     const testUsers = (layout.testUsers ?? []).map(user => rows.findIndex(row => row === user));
     return { ...layout, students: [...students.values()], sheet, header, pointsRow, skipped, testUsers };
 }
+
+/** Their student number or user name, or else their email address. */
+export const shownId = ({ ids }: RosterStudent): string | undefined => ids.find(id => !id.includes("@")) ?? ids[0];
 
 /** Whether the roster gives more than ids. */
 export const hasName = ({ name, ids }: RosterStudent): boolean => !ids.includes(name);

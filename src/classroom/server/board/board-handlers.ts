@@ -1,5 +1,5 @@
 /** The board's routes. */
-import { deleteOrphanedRepositories, keysOf, projectsInUse, teamOf } from "../projects/data/teams";
+import { deleteOrphans, keysOf, projectsInUse, teamOf } from "../projects/data/teams";
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { DrydockError } from "../../../shared/errors";
 import { english } from "../../../shared/i18n/translate";
@@ -134,7 +134,7 @@ export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof
             if (deleted) retireSeeds(room.db, deleted);
             const teams = projectsInUse(room.db).map(lesson => teamOf(room.db, { student, lesson }));
             deleteStudent(room.db, student);
-            deleteOrphanedRepositories(room.db, teams);
+            deleteOrphans(room.db, teams);
             return { own, others: [...others, ...teams.flatMap(keysOf).filter(key => key.student !== student)] };
         });
         room.repositories.clear();

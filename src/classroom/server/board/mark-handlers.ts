@@ -1,3 +1,5 @@
+import { choicesOf } from "../projects/data/submissions";
+import { chooserOf } from "../projects/own-work";
 import { keysOf, teamOf } from "../projects/data/teams";
 import { markLesson } from "../../grades/marking/mark";
 import type { markRoutes } from "../../api/marks";
@@ -9,16 +11,22 @@ import type { HandlersOf } from "../handlers";
 import { sentScoresOf } from "../lti/grades/history";
 import { refusal } from "../refusal";
 import { changeStudent, lessonOf, requireStudent } from "./targets";
+import { isVisible } from "./viewer";
 
 export const markHandlers: HandlersOf<typeof markRoutes> = {
-    "board/mark-history"(key, { room }) {
+    "board/mark-history"(key, { room, staff }) {
         const lesson = lessonOf(room, key.lesson);
         const evidence = evidenceOf(room.db, requireStudent(room, key.student).id, lesson);
         const { steps } = markLesson(lesson, evidence, { late: "count" });
+        const choices = (lesson.project ? choicesOf(room.db, teamOf(room.db, key)) : []).map(choice => ({
+            at: choice.chosenAt,
+            by: choice.staff !== null || isVisible(room.db, staff, choice.student) ? chooserOf(room.db, choice) : null,
+            change: { kind: "submission", commit: choice.commit, pushedAt: choice.at } as const,
+        }));
         return {
             due: evidence.due,
             reported: Object.fromEntries(steps.map(({ id, reported }) => [id, reported])),
-            events: markEventsOf(room.db, key),
+            events: [...choices, ...markEventsOf(room.db, key)].sort((one, other) => one.at - other.at),
             sent: sentScoresOf(room, key.student, key.lesson),
         };
     },

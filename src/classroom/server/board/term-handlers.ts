@@ -1,6 +1,8 @@
 import { outdateRun } from "../projects/data/runs";
 import { repositoryOf } from "../projects/data/repositories";
-import { keysOf, teamOf } from "../projects/data/teams";
+import { followSections } from "../projects/data/membership";
+import { alone, keysOf, projectsInUse, teamOf } from "../projects/data/teams";
+import { followExtension } from "../projects/release";
 import type { ResponseOf } from "../../api/routes";
 import type { termRoutes } from "../../api/term-routes";
 import { setAccepted } from "../data/accepted-passes";
@@ -44,6 +46,7 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
     async "board/section"({ students, section }, { room }) {
         await room.db.write(() => {
             for (const student of students) setSection(room.db, requireStudent(room, student).id, section);
+            followSections(room.db);
         });
         room.feeds.dropRestricted();
         for (const student of students) {
@@ -51,6 +54,8 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
             room.live.notify(student);
             for (const lesson of lessonsOf(room.db, student)) room.publishResult({ student, lesson });
         }
+        // their teammates share their due dates
+        for (const lesson of projectsInUse(room.db)) publishAssignment(room, lesson);
         return {};
     },
 
@@ -66,23 +71,25 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
         return {};
     },
 
-    async "board/extension"({ due, ...named }, { room, staff }) {
+    async "board/extension"({ due, reopen, ...named }, { room, staff }) {
         const { db } = room;
-        const keys = room.catalog.lesson(named.lesson)?.project ? keysOf(teamOf(db, named)) : [named];
-        await changeStudent(room, named.student, () => {
+        const keys = await changeStudent(room, named.student, () => {
+            const team = room.catalog.lesson(named.lesson)?.project ? teamOf(db, named) : alone(named);
+            const keys = keysOf(team);
             for (const key of keys) {
                 const before = extensionsOf(db, key.student).find(({ lesson }) => lesson === key.lesson)?.due ?? null;
                 if (due !== before)
                     addMarkEvent(db, key, { at: room.now(), by: staff.name, change: { kind: "extension", due } });
                 setExtension(db, key, null);
             }
-            if (due === null) return;
             const usual = dueOf(db, named);
-            if (usual === null)
+            if (due !== null && usual === null)
                 throw refusal("class.bad-request", "This lesson has no due date.", "Set one under Assignments first.");
-            if (due <= usual)
+            if (due !== null && due <= usual!)
                 throw refusal("class.bad-request", "An extension must end after the due date.", "Choose a later time.");
             for (const key of keys) setExtension(db, key, due);
+            followExtension(room, team, { due, reopen }, staff);
+            return keys;
         });
         for (const key of keys) {
             room.publishStudent(key.student);

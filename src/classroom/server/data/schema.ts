@@ -1,4 +1,5 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
+import { submissionTables } from "../projects/submission-tables";
 import { projectTables } from "../projects/tables";
 import { assignmentTables } from "../assignments/tables";
 import { examTables } from "../exams/tables";
@@ -147,4 +148,5 @@ export const migrations: readonly string[] = [
     practiceTables,
     markingTables + announcementTables,
     projectTables,
+    submissionTables,
 ];

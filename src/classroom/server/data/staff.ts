@@ -17,7 +17,7 @@ export type StaffStatus = "active" | "removed" | "left";
 type Stored = StaffMember & { id: number };
 type Row = Omit<Stored, "sections"> & { sections: string };
 
-export const OPERATOR: Staff = { id: null, name: "Operator", role: "instructor", sections: [] };
+export const OPERATOR: Staff = { id: null, name: "Instructor", role: "instructor", sections: [] };
 
 const SELECT = "SELECT id, name, role, sections FROM staff";
 

@@ -13,12 +13,12 @@ export interface Student {
     seed: string;
     joinedAt: number;
     section: string | null;
-    /** "" or null: none. */
-    team: string | null;
+    team: number | null;
 }
 
 /** Hidden accounts are left out everywhere, as if they were deleted. */
-const SELECT = "SELECT id, name, entry, seed, joined_at AS joinedAt, section, team FROM students WHERE NOT is_staff";
+const SELECT =
+    "SELECT id, name, entry, seed, joined_at AS joinedAt, section, team_id AS team FROM students WHERE NOT is_staff";
 
 export const allStudents = (db: ClassDatabase): Student[] => db.all<Student>(`${SELECT} ORDER BY id`);
 

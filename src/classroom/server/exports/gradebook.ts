@@ -16,7 +16,7 @@ import {
     type UnverifiedState,
 } from "../../grades/marking/mark";
 import { describe } from "../../grades/roster/match";
-import { describeRoster, type RosterStudent } from "../../grades/roster/roster";
+import { describeRoster, shownId, type RosterStudent } from "../../grades/roster/roster";
 import { flagSentences } from "../../hand-in/copy-flags";
 import { begunLessons, worstLateness } from "../board/results";
 import type { CatalogLesson } from "../catalog";
@@ -115,9 +115,13 @@ function ownCsv(lessons: readonly CatalogLesson[], rows: readonly Row[], roster:
         `Total (${sumPoints(lessons.map(possibleIn))})`,
         ...["Late", "Received late, reported on time", "Overridden", "Basis"],
     ];
+    const idOf = ({ entry }: Student): string | undefined => {
+        const listed = roster?.students.get(entry ?? "");
+        return listed && shownId(listed);
+    };
     const joined = rows.map(({ student, marks }) => [
         student.name,
-        roster?.students.get(student.entry ?? "")?.ids[0],
+        idOf(student),
         student.id,
         ...marks.map(({ points, held }) => (held ? undefined : points)),
         marks.some(({ held }) => held) ? undefined : sumPoints(marks.map(({ points }) => points)),
@@ -126,7 +130,7 @@ function ownCsv(lessons: readonly CatalogLesson[], rows: readonly Row[], roster:
         where(marks, ({ steps }) => steps.some(step => step.override)),
         basisOf(lessons, marks),
     ]);
-    const missing = absent.map(([, { name, ids }]) => [name, ids[0], ...header.slice(3).map(() => ""), "not joined"]);
+    const missing = absent.map(([, one]) => [one.name, shownId(one), ...header.slice(3).map(() => ""), "not joined"]);
     const table = [header, ...joined, ...missing];
     if (rows.every(({ flags }) => flags.length === 0)) return writeCsv(table);
     const flags = ["Flags", ...rows.map(row => row.flags.join(" "))];

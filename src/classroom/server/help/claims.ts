@@ -17,7 +17,4 @@ export function refuseColleaguesHand(db: ClassDatabase, student: number, staff: 
 
 /** Does nothing if the hand is down. */
 export const claimHand = (db: ClassDatabase, student: number, staff: Staff): void =>
-    setClaim(db, student, { staff: staff.id, name: nameForStudents(staff) });
-
-/** "Operator" would mean nothing to a student. */
-export const nameForStudents = ({ id, name }: Staff): string => (id === null ? "Instructor" : name);
+    setClaim(db, student, { staff: staff.id, name: staff.name });

@@ -16,7 +16,7 @@ import {
     markAnnouncementsRead,
     removeAnnouncement,
 } from "./announcements";
-import { claimHand, nameForStudents, refuseColleaguesHand } from "./claims";
+import { claimHand, refuseColleaguesHand } from "./claims";
 import { addMessage, hasMessage, isQuoted, markRead, messageCounts, messagesOf } from "./messages";
 
 const mayAddress = ({ sections }: Staff, section: string | null): boolean =>
@@ -91,7 +91,7 @@ export const messageHandlers: HandlersOf<typeof messageRoutes> = {
             }
             const isNew = question?.message && !isQuoted(db, student, question.message, question.at);
             const quote = isNew ? question.message : null;
-            addMessage(db, student, { ...draft, at: room.now(), staff: nameForStudents(staff), quote });
+            addMessage(db, student, { ...draft, at: room.now(), staff: staff.name, quote });
         });
         room.publishStudent(student);
         room.live.notify(student);
@@ -111,7 +111,7 @@ export const messageHandlers: HandlersOf<typeof messageRoutes> = {
             if (action === "release") setClaim(db, student, null);
             else claimHand(db, student, staff);
         });
-        if (action === "take-over") room.live.handOver(student, { staff: staff.id, name: nameForStudents(staff) });
+        if (action === "take-over") room.live.handOver(student, { staff: staff.id, name: staff.name });
         room.publishStudent(student);
         room.live.notify(student);
         return {};
@@ -128,7 +128,7 @@ export const messageHandlers: HandlersOf<typeof messageRoutes> = {
         requireAudience(staff, section);
         await db.write(() => {
             if (section !== null && !allStudents(db).some(one => one.section === section)) throw notFound("section");
-            addAnnouncement(db, { ...draft, section, at: room.now(), staff: nameForStudents(staff) });
+            addAnnouncement(db, { ...draft, section, at: room.now(), staff: staff.name });
         });
         room.live.notifyAll();
         return {};

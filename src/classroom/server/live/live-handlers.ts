@@ -11,7 +11,7 @@ import { studentExams } from "../exams/access";
 import { runningAt } from "../exams/attempts";
 import { examsOf } from "../exams/exam-list";
 import type { Caller, HandlersOf } from "../handlers";
-import { claimHand, nameForStudents, refuseColleaguesHand } from "../help/claims";
+import { claimHand, refuseColleaguesHand } from "../help/claims";
 import { notFound } from "../refusal";
 import type { LiveEndpoint } from "./endpoint";
 import { Peer } from "./peer";
@@ -57,7 +57,7 @@ export const liveHandlers = (endpoint: LiveEndpoint): HandlersOf<typeof liveRout
             room.live.addWatcher(student, {
                 watcher,
                 staff: staff.id,
-                name: nameForStudents(staff),
+                name: staff.name,
                 mayType: lesson => mayType(room, student, lesson),
             });
         });
@@ -70,7 +70,7 @@ export const liveHandlers = (endpoint: LiveEndpoint): HandlersOf<typeof liveRout
             const presenter = new Peer<ToPresenter>(socket, () => isUnchanged(caller));
             if (!presenter.verify()) return;
             const audience = () => audienceOf(room, section);
-            room.live.presentations.add({ presenter, name: nameForStudents(staff), section, audience });
+            room.live.presentations.add({ presenter, name: staff.name, section, audience });
         });
     },
 });

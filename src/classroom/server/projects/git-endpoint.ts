@@ -9,6 +9,7 @@ import { filesOf } from "../../../course/format/file-tree";
 import { GIT_PATH } from "../../../shared/domain/class-git";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { LIMITS } from "../../api/limits";
+import { WAITING } from "../../api/waiting";
 import { REFUSALS, type RefusalCode } from "../../api/refusals";
 import { ISOLATED, startGit } from "../../git/run-git";
 import { requireVisible } from "../board/viewer";
@@ -203,6 +204,8 @@ export class GitEndpoint {
         if (existing !== undefined) return existing;
         const project = !isStaff && catalog.current(team.lesson)?.project && (await catalog.example(team.lesson));
         if (!project) throw noRepository();
+        if (team.waitsFor)
+            throw refusal("class.forbidden", WAITING[team.waitsFor].message, WAITING[team.waitsFor].advice);
         return db.write(() => addRepository(db, team, seedFrom(filesOf(project.start))));
     }
 }

@@ -11,7 +11,8 @@ import { commitFiles } from "../../git/commit-files";
 import { runGit } from "../../git/run-git";
 import type { ClassDatabase } from "../data/database";
 import { refusal } from "../refusal";
-import { addPush, requestsOf, seedOf, usageOf, type Push, type Submission } from "./data/repositories";
+import { addPush, requestsOf, seedOf, usageOf, type Push } from "./data/repositories";
+import { submitPush, type Submission } from "./data/submissions";
 
 /** No push can remove a commit of main or the starter's tag, and nothing is pruned, so a submission stays as it was. */
 const SETTINGS = [
@@ -118,7 +119,10 @@ export class GitStore {
             const main = after.get("refs/heads/main")!;
             const head = main === before.get("refs/heads/main") ? null : main;
             const commits = await newCommits(folder, before.values());
-            await db.write(() => addPush(db, repository, { ...push, head, commits }));
+            await db.write(() => {
+                addPush(db, repository, { ...push, head, commits });
+                if (head !== null) submitPush(db, repository, { ...push, commit: head });
+            });
             this.#built.add(repository);
             return response;
         });

@@ -17,9 +17,10 @@ import { evidenceOf } from "../evidence";
 import type { HandlersOf } from "../handlers";
 import { notFound, refusal } from "../refusal";
 import { assessedWork } from "./assessed-work";
-import { addComment, changeComment, commentsFor, setHandMark } from "./data/hand-marks";
+import { addComment, changeComment, commentsFor, removeHandMark, setHandMark } from "./data/hand-marks";
 import { pushesOf } from "./data/repositories";
 import { adjustmentOf, settingsOf } from "./data/settings";
+import { laterHeads } from "./data/submissions";
 import { keysOf } from "./data/teams";
 
 export type MarkingRoute =
@@ -57,11 +58,15 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
                 one => one.id === step,
             )!;
             if (own.passedAt === undefined) continue;
-            const mark = work.marks.get(step);
+            const [mark, submission] = [work.marks.get(step), work.submission];
             rows.push({
                 students: work.team.members.filter(member => isVisible(db, staff, member)),
                 team: work.team.name,
-                submission: work.submission ?? null,
+                submission: submission
+                    ? { commit: submission.commit, at: submission.at, daysLate: submission.daysLate }
+                    : null,
+                hasLaterPush: submission !== undefined && laterHeads(db, submission).length > 0,
+                due: work.terms.due,
                 revision: work.revisionOf(step),
                 answers: written.map(question => ({
                     ask: asked.get(question) ?? question,
@@ -159,8 +164,16 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
                     `${before?.by ?? "A colleague"} has just changed this mark.`,
                     "Save again to replace theirs.",
                 );
-            const rounded = mark && { ...mark, points: mark.points === null ? null : sumPoints([mark.points]) };
-            setHandMark(db, work.marked, step, rounded && { mark: rounded, by: staff.name, revision });
+            if (mark) {
+                const rounded = mark.points === null ? null : sumPoints([mark.points]);
+                setHandMark(db, work.marked, step, {
+                    ...mark,
+                    points: rounded,
+                    outOf: points,
+                    by: staff.name,
+                    revision,
+                });
+            } else if (before) removeHandMark(db, before);
             const change = {
                 kind: "marked",
                 step,

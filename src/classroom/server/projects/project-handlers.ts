@@ -1,46 +1,72 @@
-/** Teams, a project's settings, and the release of marks to students. */
+/** A project's submissions and settings, and the release of marks to students. */
 import { sumPoints } from "../../../course/runner/scoring/score";
+import { msg } from "../../../shared/i18n/message";
 import { randomToken } from "../../api/codes";
 import type { projectRoutes } from "../../api/projects";
-import { feedbackOf } from "../../grades/marking/feedback";
-import { markLesson } from "../../grades/marking/mark";
-import { studentsIn } from "../assignments/pins";
-import { changeStudent, publishAssignment, requireStudent } from "../board/targets";
+import { changeStudent, publishAssignment } from "../board/targets";
+import type { Classroom } from "../classroom";
 import { addMarkEvent } from "../data/mark-events";
-import { allStudents, setGitPassword, studentById } from "../data/students";
-import { evidenceOf } from "../evidence";
+import { allStudents, setGitPassword } from "../data/students";
 import type { HandlersOf } from "../handlers";
-import { courseOf, policyOf } from "../lti/data/course";
 import { notFound, refusal } from "../refusal";
-import { assessedWork } from "./assessed-work";
-import { releasedAt, saveSettings, setAdjustment, setRelease, settingsOf } from "./data/settings";
-import { hasExtension, projectsInUse, setTeam, shareTeamWork, teamDue } from "./data/teams";
+import { teamIn } from "./assessed-work";
+import { shareTeamWork } from "./data/membership";
+import { hasSeenResults, isLocked, setResultsSeen } from "./data/releases";
+import { headsOf, repositoryOf } from "./data/repositories";
+import { saveSettings, setAdjustment, settingsOf } from "./data/settings";
+import { choose, costAt, laterHeads, submissionOf } from "./data/submissions";
+import { keysOf, teamOf, type Team } from "./data/teams";
 import { markedLesson, type MarkingRoute } from "./marking-handlers";
+import { feedbackFor, repositoryFor } from "./own-work";
+import { releaseMarks } from "./release";
+
+function requireProject(room: Classroom, lesson: string): void {
+    if (!markedLesson(room, lesson).project) throw notFound("project");
+}
+
+function publishTeam(room: Classroom, team: Team): void {
+    for (const key of keysOf(team)) room.publishResult(key);
+}
 
 export const projectHandlers: HandlersOf<Omit<typeof projectRoutes, MarkingRoute>> = {
-    "own-work"({ lesson: id }, { room, student }) {
+    async "own-work"({ lesson: id }, { room, student, write }) {
         const { db } = room;
         const lesson = markedLesson(room, id);
-        const work = assessedWork(db, student.id, lesson);
-        const { team, submission } = work;
-        const mark =
-            work.isReleased &&
-            markLesson(lesson, evidenceOf(db, student.id, lesson), {
-                late: courseOf(db) ? policyOf(db).late : "count",
-            });
-        return {
-            repository: !lesson.project
-                ? null
-                : {
-                      team: team.name,
-                      members: team.members.map(member => studentById(db, member)!.name),
-                      due: teamDue(db, team),
-                      latePercent: settingsOf(db, id).latePercent,
-                      submission: submission ?? null,
-                      hasLaterPush: submission?.hasLaterPush ?? false,
-                  },
-            feedback: mark && !mark.held ? feedbackOf(lesson, mark, work) : null,
+        const team = teamIn(db, student.id, lesson);
+        const work = {
+            repository: lesson.project ? repositoryFor(db, team, room.now()) : null,
+            feedback: feedbackFor(db, student.id, lesson),
         };
+        if (lesson.project && work.feedback && !hasSeenResults(db, team))
+            await write(() => setResultsSeen(db, team, true));
+        return work;
+    },
+
+    async submit({ lesson, commit, cost }, { room, student, write }) {
+        const { db } = room;
+        requireProject(room, lesson);
+        const team = await write(() => {
+            const team = teamOf(db, { student: student.id, lesson });
+            const before = submissionOf(db, team);
+            if (before?.commit === commit) return team;
+            if (isLocked(db, team))
+                throw refusal(
+                    "class.forbidden",
+                    msg("The results have been released, so only your instructor can change the submission."),
+                    msg("Ask them."),
+                );
+            const head = before && laterHeads(db, before).find(one => one.commit === commit);
+            if (!head || costAt(db, team, head.at) !== cost)
+                throw refusal(
+                    "class.outdated",
+                    msg("The submission or the cost of replacing it has changed."),
+                    msg("Check both, and try again."),
+                );
+            choose(db, before.repository, { ...head, chosenAt: room.now(), student: student.id, staff: null });
+            return team;
+        });
+        publishTeam(room, team);
+        return {};
     },
 
     async "git-password"(_, { room, student, write }) {
@@ -49,9 +75,26 @@ export const projectHandlers: HandlersOf<Omit<typeof projectRoutes, MarkingRoute
         return { password };
     },
 
+    async "board/choose-submission"({ commit, ...key }, { room, staff }) {
+        const { db } = room;
+        requireProject(room, key.lesson);
+        const team = await changeStudent(room, key.student, () => {
+            const team = teamOf(db, key);
+            const repository = repositoryOf(db, team);
+            const head =
+                repository === undefined ? undefined : headsOf(db, repository).find(one => one.commit === commit);
+            if (!head) throw notFound("push");
+            if (submissionOf(db, team)?.commit !== commit)
+                choose(db, repository!, { ...head, chosenAt: room.now(), student: null, staff: staff.name });
+            return team;
+        });
+        publishTeam(room, team);
+        return {};
+    },
+
     async "board/project-settings"({ lesson, ...settings }, { room }) {
         const { db } = room;
-        if (!markedLesson(room, lesson).project) throw notFound("project");
+        requireProject(room, lesson);
         await db.write(() => {
             const isPushed = db.get(
                 "SELECT 1 FROM pushes JOIN repositories r ON r.id = repository WHERE lesson = ?",
@@ -71,7 +114,7 @@ export const projectHandlers: HandlersOf<Omit<typeof projectRoutes, MarkingRoute
     },
 
     async "board/adjust-member"({ adjustment, ...key }, { room, staff }) {
-        if (!markedLesson(room, key.lesson).project) throw notFound("project");
+        requireProject(room, key.lesson);
         const given = adjustment && { ...adjustment, points: sumPoints([adjustment.points]) };
         await changeStudent(room, key.student, () => {
             setAdjustment(room.db, key, given);
@@ -85,36 +128,10 @@ export const projectHandlers: HandlersOf<Omit<typeof projectRoutes, MarkingRoute
         return {};
     },
 
-    async "board/release"({ lesson: id, released }, { room, staff }) {
-        const { db } = room;
+    async "board/release"({ lesson: id, ...request }, { room, staff }) {
         const lesson = markedLesson(room, id);
-        const counts = await db.write(() => {
-            const [at, found] = [room.now(), { released: 0, waiting: 0 }];
-            for (const student of studentsIn(db, id).filter(one => studentById(db, one))) {
-                const key = { student, lesson: id };
-                const { team, submission, assessment } = assessedWork(db, student, lesson);
-                const { held } = markLesson(lesson, evidenceOf(db, student, lesson), { late: "count" });
-                if (released && !held && !submission && Object.keys(assessment.marks).length === 0) continue;
-                // an extension would let them use the hidden tests' results
-                const waits = released && (held !== null || hasExtension(db, team, at));
-                if (!waits && setRelease(db, key, released ? at : null))
-                    addMarkEvent(db, key, { at, by: staff.name, change: { kind: "release", released } });
-                found[releasedAt(db, key) === undefined ? "waiting" : "released"]++;
-            }
-            return found;
-        });
+        const counts = await room.db.write(() => releaseMarks(room, lesson, request, staff));
         publishAssignment(room, id);
         return counts;
-    },
-
-    async "board/team"({ students, team, retroactive }, { room }) {
-        const { db } = room;
-        await db.write(() => {
-            for (const student of students)
-                setTeam(db, requireStudent(room, student).id, team, retroactive ? undefined : room.now());
-        });
-        for (const student of students) room.publishStudent(student);
-        for (const lesson of projectsInUse(db)) publishAssignment(room, lesson);
-        return {};
     },
 };

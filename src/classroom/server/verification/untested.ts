@@ -6,9 +6,11 @@ import { DrydockError } from "../../../shared/errors";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import type { WorkKey } from "../data/progress";
-import { membersOf, submissionOf, type Submission } from "../projects/data/repositories";
+import { termsOf } from "../projects/data/releases";
+import { membersOf } from "../projects/data/repositories";
 import { runOf, saveRun, type Tested } from "../projects/data/runs";
-import { teamDue, teamOf } from "../projects/data/teams";
+import { submissionOf, type Submission } from "../projects/data/submissions";
+import { teamOf } from "../projects/data/teams";
 
 export interface Untested {
     lesson: CatalogLesson;
@@ -27,7 +29,12 @@ export function untested(room: Classroom, key: WorkKey): Untested | undefined {
     const team = lesson?.project && teamOf(db, key);
     const submission = team && team.members[0] === key.student && submissionOf(db, team);
     if (!submission || runOf(db, submission)?.version === lesson.version) return undefined;
-    return { lesson, submission, work: submission.commit, isFinished: (teamDue(db, team) ?? Infinity) < room.now() };
+    return {
+        lesson,
+        submission,
+        work: submission.commit,
+        isFinished: (termsOf(db, team).due ?? Infinity) < room.now(),
+    };
 }
 
 /** Saves and publishes what `test` finds. Rejects if the tests could not start. */

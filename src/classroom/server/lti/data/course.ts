@@ -70,6 +70,9 @@ export function policyOf(db: ClassDatabase): GradePolicy {
     return { verifiedOnly: verified === 1, late };
 }
 
+/** A class without an LMS counts late work. */
+export const latePolicyOf = (db: ClassDatabase): GradePolicy["late"] => (courseOf(db) ? policyOf(db).late : "count");
+
 export const setPolicy = (db: ClassDatabase, { verifiedOnly, late }: GradePolicy): void =>
     void db.run("UPDATE lti_course SET verified_only = ?, late = ?", verifiedOnly, late);
 

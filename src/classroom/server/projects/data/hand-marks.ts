@@ -1,6 +1,7 @@
 /** The marks that staff give by hand, and their reusable comments. */
 import { LIMITS } from "../../../api/limits";
-import type { HandMark, ReusableComment } from "../../../api/projects";
+import type { ReusableComment } from "../../../api/projects";
+import type { GivenMark } from "../../../grades/marking/assess";
 import type { ClassDatabase } from "../../data/database";
 import { refusal } from "../../refusal";
 
@@ -11,45 +12,44 @@ export interface MarkedWork {
     lesson: string;
 }
 
-export interface StoredMark extends HandMark {
+export interface StoredMark extends GivenMark {
     by: string;
     version: number;
-    revision: string;
 }
 
 const OF_WORK = "FROM hand_marks WHERE repository IS ? AND student IS ? AND lesson = ?";
 
-/** By step id. */
-export const handMarksOf = (db: ClassDatabase, { repository, student, lesson }: MarkedWork): Map<string, StoredMark> =>
+/** By step id: the mark for this commit, or else the latest. */
+export const handMarksOf = (
+    db: ClassDatabase,
+    { repository, student, lesson }: MarkedWork,
+    commit: string | null,
+): Map<string, StoredMark> =>
     new Map(
         db
             .all<{ step: string; mark: string; by: string; version: number; revision: string }>(
-                `SELECT step, mark, staff AS by, version, revision ${OF_WORK}`,
+                `SELECT step, mark, staff AS by, version, revision ${OF_WORK} ORDER BY revision IS ?, version`,
                 repository,
                 student,
                 lesson,
+                commit,
             )
-            .map(({ step, mark, ...rest }) => [step, { ...(JSON.parse(mark) as HandMark), ...rest }]),
+            .map(({ step, mark, ...rest }) => [step, { ...(JSON.parse(mark) as GivenMark), ...rest }]),
     );
 
-/** null removes it. */
+/** A project keeps the marks of its other commits, since staff can return to one. */
 export function setHandMark(
     db: ClassDatabase,
     { repository, student, lesson }: MarkedWork,
     step: string,
-    given: { mark: HandMark; by: string; revision: string } | null,
+    { revision, by, ...mark }: Omit<StoredMark, "version">,
 ): void {
-    const place = [repository, student, lesson, step];
-    db.run(`DELETE ${OF_WORK} AND step = ?`, ...place);
-    if (given)
-        db.run(
-            "INSERT INTO hand_marks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)",
-            ...place,
-            given.revision,
-            given.by,
-            JSON.stringify(given.mark),
-        );
+    const sql = "INSERT OR REPLACE INTO hand_marks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)";
+    db.run(sql, repository, student, lesson, step, revision, by, JSON.stringify(mark));
 }
+
+export const removeHandMark = (db: ClassDatabase, { version }: StoredMark): void =>
+    void db.run("DELETE FROM hand_marks WHERE version = ?", version);
 
 export const commentsFor = (db: ClassDatabase, lesson: string, step: string): ReusableComment[] =>
     db.all("SELECT id, text, deduction FROM comments WHERE lesson = ? AND step = ? ORDER BY id", lesson, step);

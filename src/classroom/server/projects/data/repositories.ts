@@ -1,17 +1,13 @@
 /** The repositories as the database has them: a first commit and every push. So a backup has them, and so has a commit's fsync. */
 import type { Submitted } from "../../../api/projects";
-import { daysLate } from "../../../grades/marking/assessment";
 import type { ClassDatabase } from "../../data/database";
 import { ensureWork } from "../../data/progress";
-import { releasedAt } from "./settings";
-import { keysOf, namedTeam, teamDue, teamOf, type Team } from "./teams";
+import { keysOf, teamById, teamOf, type Team } from "./teams";
 
-export interface Submission {
-    repository: number;
+/** A commit that a push made the head of main, and when that push began. */
+export interface Head {
     commit: string;
     at: number;
-    daysLate: number;
-    hasLaterPush: boolean;
 }
 
 export interface Push {
@@ -22,18 +18,18 @@ export interface Push {
     request: Uint8Array;
 }
 
-const owners = ({ name, members }: Team): [string | null, number | null] => [name, name === null ? members[0]! : null];
+const owners = ({ id, members }: Team): [number | null, number | null] => [id, id === null ? members[0]! : null];
 
 export const repositoryOf = (db: ClassDatabase, team: Team): number | undefined =>
     db.get<{ id: number }>(
-        "SELECT id FROM repositories WHERE lesson = ? AND team IS ? AND student IS ?",
+        "SELECT id FROM repositories WHERE lesson = ? AND team_id IS ? AND student IS ?",
         team.lesson,
         ...owners(team),
     )?.id;
 
 export function addRepository(db: ClassDatabase, team: Team, seed: Uint8Array): number {
     db.run(
-        "INSERT OR IGNORE INTO repositories (lesson, team, student, seed) VALUES (?, ?, ?, ?)",
+        "INSERT OR IGNORE INTO repositories (lesson, team_id, student, seed) VALUES (?, ?, ?, ?)",
         team.lesson,
         ...owners(team),
         seed,
@@ -42,15 +38,20 @@ export function addRepository(db: ClassDatabase, team: Team, seed: Uint8Array): 
     return repositoryOf(db, team)!;
 }
 
-/** Those whose work it is now; none if they have all moved on. */
-export function membersOf(db: ClassDatabase, repository: number): number[] {
-    const row = db.get<{ lesson: string; team: string | null; student: number }>(
-        "SELECT lesson, team, student FROM repositories WHERE id = ?",
+/** With those whose work it is now: none if they have all moved on. undefined if it has been deleted. */
+export function teamOfRepository(db: ClassDatabase, repository: number): Team | undefined {
+    const row = db.get<{ lesson: string; team: number | null; student: number }>(
+        "SELECT lesson, team_id AS team, student FROM repositories WHERE id = ?",
         repository,
     );
-    const candidates = !row ? [] : row.team === null ? [row.student] : namedTeam(db, row.lesson, row.team).members;
-    return candidates.filter(student => teamOf(db, { student, lesson: row!.lesson }).name === row!.team);
+    if (!row) return undefined;
+    const { lesson, team: id, student } = row;
+    const team = id === null ? { lesson, id, name: null, members: [student] } : teamById(db, lesson, id);
+    return { ...team, members: team.members.filter(member => teamOf(db, { student: member, lesson }).id === id) };
 }
+
+export const membersOf = (db: ClassDatabase, repository: number): number[] =>
+    teamOfRepository(db, repository)?.members ?? [];
 
 export const seedOf = (db: ClassDatabase, repository: number): Uint8Array =>
     db.get<{ seed: Uint8Array }>("SELECT seed FROM repositories WHERE id = ?", repository)!.seed;
@@ -73,29 +74,12 @@ export function addPush(db: ClassDatabase, repository: number, { student, at, he
 
 export const pushesOf = (db: ClassDatabase, repository: number): Submitted["pushes"] =>
     db
-        .all<{ student: number | null; at: number; commits: string }>(
-            "SELECT student, at, commits FROM pushes WHERE repository = ? ORDER BY id",
+        .all<{ student: number | null; at: number; head: string | null; commits: string }>(
+            "SELECT student, at, head, commits FROM pushes WHERE repository = ? ORDER BY id",
             repository,
         )
         .map(row => ({ ...row, commits: JSON.parse(row.commits) as Push["commits"] }));
 
-/** The last push to main before the due date, or without one the last of all. A release ends that too. */
-export function submissionOf(db: ClassDatabase, team: Team): Submission | undefined {
-    const repository = repositoryOf(db, team);
-    if (repository === undefined) return undefined;
-    const sql = "SELECT head, at FROM pushes WHERE repository = ? AND head IS NOT NULL ORDER BY id";
-    const pushes = db.all<{ head: string; at: number }>(sql, repository);
-    const due = teamDue(db, team);
-    const closed = Math.min(...keysOf(team).map(key => releasedAt(db, key) ?? Infinity));
-    const open = pushes.filter(({ at }) => at <= closed);
-    const push = open.findLast(({ at }) => at <= (due ?? Infinity)) ?? open.at(-1);
-    return (
-        push && {
-            repository,
-            commit: push.head,
-            at: push.at,
-            daysLate: daysLate(push.at, due),
-            hasLaterPush: push !== pushes.at(-1),
-        }
-    );
-}
+/** Oldest first. */
+export const headsOf = (db: ClassDatabase, repository: number): Head[] =>
+    db.all("SELECT head AS 'commit', at FROM pushes WHERE repository = ? AND head IS NOT NULL ORDER BY id", repository);

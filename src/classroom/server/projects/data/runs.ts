@@ -2,7 +2,7 @@
 import type { RubricRun } from "../../../../course/project/results";
 import { areSimilar, type Fingerprint } from "../../../grades/marking/similarity";
 import type { ClassDatabase } from "../../data/database";
-import type { Submission } from "./repositories";
+import type { Submission } from "./submissions";
 
 export interface Tested {
     run: RubricRun;

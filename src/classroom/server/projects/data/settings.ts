@@ -35,12 +35,3 @@ export function setAdjustment(
         );
     else db.run(`DELETE FROM adjustments ${OF_WORK}`, student, lesson);
 }
-
-export const releasedAt = (db: ClassDatabase, { student, lesson }: WorkKey): number | undefined =>
-    db.get<{ at: number }>(`SELECT at FROM releases ${OF_WORK}`, student, lesson)?.at;
-
-/** null withdraws it. Returns whether anything changed. */
-export const setRelease = (db: ClassDatabase, { student, lesson }: WorkKey, at: number | null): boolean =>
-    (at === null
-        ? db.run(`DELETE FROM releases ${OF_WORK}`, student, lesson)
-        : db.run("INSERT OR IGNORE INTO releases VALUES (?, ?, ?)", student, lesson, at)) > 0;

@@ -50,7 +50,7 @@ export function anonymous(board: Board, lessonWords: readonly string[] = []): Bo
         settings: { ...board.settings, roster: board.settings.roster.map(() => ({ entry: "", name: "" })) },
         lessons: board.lessons,
         drills: board.drills,
-        students: board.students.map(({ team: _team, ...student }) => ({
+        students: board.students.map(({ team: _team, teamId: _id, ...student }) => ({
             ...student,
             name: anonymousName(student.id),
             entry: null,

@@ -73,6 +73,11 @@ function describe(change: MarkChange, by: string, titleOf: (step: string) => str
                 text: `${by} set this student's adjustment to ${english("{count} {count, plural, one {point} other {points}}", { count: change.points })}.`,
                 detail: change.note,
             };
+        case "submission":
+            return {
+                text: `${by} submitted commit ${change.commit.slice(0, 7)}.`,
+                detail: `Pushed ${dateWords(change.pushedAt)}.`,
+            };
         case "release":
             return { text: `${by} ${change.released ? "released the mark" : "withdrew the release"}.`, detail: "" };
         case "verify-again":

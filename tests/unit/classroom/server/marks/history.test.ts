@@ -43,7 +43,7 @@ test("a mark's history has each extension that was given or removed, and none th
     await expect(extend(START)).rejects.toMatchObject({ code: "class.bad-request" });
     for (const due of [null, START + 9, START + 9, null]) await extend(due);
     expect((await room.instructor.call("board/mark-history", work)).events).toEqual(
-        [START + 9, null].map(due => ({ at: START, by: "Operator", change: { kind: "extension", due } })),
+        [START + 9, null].map(due => ({ at: START, by: "Instructor", change: { kind: "extension", due } })),
     );
 });
 

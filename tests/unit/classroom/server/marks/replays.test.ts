@@ -77,7 +77,7 @@ test("a failed verdict outlasts replays that prove nothing, and gives way to one
     const { events } = await room.instructor.call("board/mark-history", { student: 1, lesson });
     expect(events.filter(({ change }) => !("step" in change) || change.step === "greet")).toMatchObject([
         { by: null, change: { verdict: { status: "failed", why: expect.stringContaining("hidden check") } } },
-        { by: "Operator", change: { kind: "verify-again" } },
+        { by: "Instructor", change: { kind: "verify-again" } },
         { change: { verdict: { status: "verified" } } },
     ]);
 });

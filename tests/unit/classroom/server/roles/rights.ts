@@ -50,9 +50,11 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". YY. ... .. .", "send-message", draft, 400],
         [". YY. ... .. .", "read-inbox", { message: 0, announcement: 0 }],
         [". YY. ... .. .", "live"],
-        // git's own requests are in ../projects.test.ts
+        // git's own requests are in ../projects/git.test.ts
         [". YY. ... .. .", "git-password"],
         [". YY. ... .. .", "own-work", { lesson }, 404],
+        [". YY. ... .. .", "submit", { lesson, commit: "", cost: 0 }, 404],
+        [". YY. ... .. .", "confirm-teammate", { lesson, teammate: 999 }, 404],
         // a gateway serves all classes, and gets the caller's own owner
         [". Y.Y ... .. .", "sandboxOwner"],
 
@@ -102,6 +104,10 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". ... xx. Y. Y", "board/adjust-member", { ...work, adjustment: null }, 404],
         [". ... xx. Y. Y", "board/release", { lesson, released: true }, 404],
         [". ... xx. Y. Y", "board/team", { students: [student], team: "Red" }],
+        [". ... xx. Y. Y", "board/roster-teams"],
+        [". ... xx. Y. Y", "board/confirm-teams", { revision: "" }, 409],
+        [". ... Yx. Y. Y", "board/confirm-students", { students: [student] }],
+        [". ... xx. Y. Y", "board/choose-submission", { ...work, commit: "" }, 404],
         [". ... xx. Y. Y", "board/assign", { lesson, due: START }],
         [". ... xx. Y. Y", "board/section-due", { section: "Monday", lesson, due: null }],
         [". ... xx. Y. Y", "board/extension", { ...work, due: START + 1 }],

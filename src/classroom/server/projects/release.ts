@@ -1,0 +1,81 @@
+/** Releasing marks and withdrawing them, a team at a time. Everything runs inside a `write`. */
+import type { ParsedRequest, ResponseOf } from "../../api/routes";
+import { markLesson } from "../../grades/marking/mark";
+import { studentsIn } from "../assignments/pins";
+import type { CatalogLesson } from "../catalog";
+import type { Classroom } from "../classroom";
+import { addMarkEvent } from "../data/mark-events";
+import type { Staff } from "../data/staff";
+import { studentById } from "../data/students";
+import { evidenceOf } from "../evidence";
+import { refusal } from "../refusal";
+import { assessedWork, teamIn } from "./assessed-work";
+import { isLocked, isTeamReleased, release, setResultsSeen, termsOf, withdraw } from "./data/releases";
+import { keysOf, type Team } from "./data/teams";
+
+function setReleased(room: Classroom, team: Team, released: boolean, { name: by }: Staff): void {
+    const [db, at] = [room.db, room.now()];
+    if (isTeamReleased(db, team) === released) return;
+    if (released) release(db, team, at);
+    else withdraw(db, team);
+    for (const key of keysOf(team)) addMarkEvent(db, key, { at, by, change: { kind: "release", released } });
+}
+
+/** "empty": there is nothing to release. */
+function readiness(room: Classroom, lesson: CatalogLesson, team: Team): "ready" | "empty" | "held" | "not-due" {
+    const { db } = room;
+    const { submission, assessment } = assessedWork(db, team.members[0]!, lesson);
+    const isHeld = team.members.some(
+        student => markLesson(lesson, evidenceOf(db, student, lesson), { late: "count" }).held,
+    );
+    if (!isHeld && !submission && Object.keys(assessment.marks).length === 0) return "empty";
+    // their work may be a draft, and they could still use the results
+    if ((termsOf(db, team).due ?? -Infinity) >= room.now()) return "not-due";
+    return isHeld ? "held" : "ready";
+}
+
+export function releaseMarks(
+    room: Classroom,
+    lesson: CatalogLesson,
+    { released, students }: Omit<ParsedRequest<"board/release">, "lesson">,
+    staff: Staff,
+): ResponseOf<"board/release"> {
+    const { db } = room;
+    const named = (students ?? studentsIn(db, lesson.id)).filter(one => studentById(db, one));
+    const teams = new Map(named.map(student => teamIn(db, student, lesson)).map(team => [team.members[0], team]));
+    const counts = { released: 0, waiting: 0, notDue: 0 };
+    for (const team of teams.values()) {
+        const state = readiness(room, lesson, team);
+        if (!released || state === "ready") setReleased(room, team, released, staff);
+        const size = team.members.length;
+        if (isTeamReleased(db, team)) counts.released += size;
+        else if (state !== "empty") {
+            counts.waiting += size;
+            if (state === "not-due") counts.notDue += size;
+        }
+    }
+    return counts;
+}
+
+/**
+ * After the team's extension has changed to `due`. One that is still running would be of no use to a team that cannot
+ * submit, so it is refused unless staff `reopen` the work.
+ */
+export function followExtension(
+    room: Classroom,
+    team: Team,
+    { due, reopen }: { due: number | null; reopen: boolean },
+    staff: Staff,
+): void {
+    const { db } = room;
+    if (due !== null && due >= room.now() && isLocked(db, team)) {
+        if (!reopen)
+            throw refusal(
+                "class.released",
+                "The results have been released, so new work would not count.",
+                "Reopen the work with the extension, which withdraws its release.",
+            );
+        setReleased(room, team, false, staff);
+        setResultsSeen(db, team, false);
+    } else if (isTeamReleased(db, team)) release(db, team, room.now());
+}
