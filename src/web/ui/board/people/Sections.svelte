@@ -8,6 +8,7 @@
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
     import { hasWords } from "../model/arrange";
+    import { teamLabel } from "./proposal-words";
 
     let { students, kind }: { students: BoardStudent[]; kind: "section" | "team" } = $props();
     const view = getBoardView();
@@ -17,10 +18,19 @@
     let search = $state("");
     let name = $state("");
     let retroactive = $state(false);
-    const names = $derived(
-        kind === "section" ? view.sections : [...new Set(students.flatMap(({ team }) => team ?? []))].sort(),
+    /** By id. Several sections may have a team of the same name. */
+    const teams = $derived(
+        new Map(
+            students
+                .toReversed()
+                .flatMap(({ teamId, team: name = "", section }) =>
+                    teamId ? [[teamId, teamLabel({ name, section })]] : [],
+                ),
+        ),
     );
-    const sectionOf = (student: BoardStudent): string => student[kind] ?? `no ${kind}`;
+    const names = $derived(kind === "section" ? view.sections : [...new Set(teams.values())].sort());
+    const sectionOf = ({ section, teamId = 0 }: BoardStudent): string =>
+        (kind === "section" ? section : teams.get(teamId)) ?? `no ${kind}`;
     const shown = $derived(
         students
             .filter(one => hasWords(`${one.name} ${sectionOf(one)}`, search))
@@ -36,9 +46,10 @@
 
     async function move(): Promise<void> {
         const target = name.trim() || null;
+        const [id] = [...teams].find(([, label]) => label === target) ?? [];
         await (kind === "section"
             ? view.client.call("board/section", { students: chosen, section: target })
-            : view.client.call("board/team", { students: chosen, team: target, retroactive }));
+            : view.client.call("board/team", { students: chosen, team: target, id, retroactive }));
         ticked.clear();
     }
 </script>
@@ -47,8 +58,8 @@
     <p class="form-note">
         {#if kind === "section"}A section can have its own due dates and assistants. A roster's Section column sorts
             students as they join.
-        {:else}A team shares a project's repository, mark and extension. A roster's Group column sorts students as they
-            join. A student who moves gets the new team's work instead of their own.{/if}
+        {:else}A team shares a project's repository, mark and extension. A student who moves gets the new team's work
+            instead of their own. To rename a team, move all its members to a new name.{/if}
     </p>
     {#if students.length === 0}<p>Nobody has joined yet.</p>
     {:else}

@@ -9,6 +9,7 @@
     import Predictions from "./Predictions.svelte";
     import Reports from "./Reports.svelte";
     import Sandboxes from "./Sandboxes.svelte";
+    import Unconfirmed from "./Unconfirmed.svelte";
     import Verification from "./Verification.svelte";
 
     let { board }: { board: Board } = $props();
@@ -19,6 +20,7 @@
 <div class="side">
     <HandQueue {board} />
     <UnreadMessages {board} />
+    <Unconfirmed {board} />
     <Copies {board} />
     <Reports {board} />
     <CommonFailures {board} />
