@@ -2,10 +2,10 @@
 import { misspelt } from "../../../shared/text/closest";
 import { foldWords } from "./names";
 
-const PREFIX = /^(project )?(group|team|gruppe|groupe|equipe|grupo|equipo|gruppo|groep|g|t)(?= |\d) ?/;
+const PREFIX = /^(project )?(group|team|gruppe|groupe|equipe|grupo|equipo|gruppo|groep|[gt](?= ?\d))(?= |\d) ?/;
 
 const PLACEHOLDER =
-    /^(0*|tb[adc]|to be (decided|determined|assigned|announced)|none|no|null|nil|n ?a|x+|unassigned|not assigned|unknown|pending|ungrouped|individual|solo|alone|(no|not in an?y?|without) (group|team)s?|keine( gruppe)?|aucun( groupe)?|sin (grupo|equipo)|ninguno)$/;
+    /^(0*|to be (decided|determined|assigned|announced)|none|no|null|nil|n ?a|xx+|unassigned|not assigned|unknown|pending|ungrouped|individual|solo|alone|(no|not in an?y?|without) (group|team)s?|keine( gruppe)?|aucun( groupe)?|sin (grupo|equipo)|ninguno)$/;
 
 /** Equal for "Team 5", "team-05" and "5", but not for "1-1" and "11". */
 export const groupKey = (name: string): string =>
