@@ -54,8 +54,9 @@ interface Settings extends Pick<ProjectOptions, "folder" | "only" | "jobs"> {
 
 /** The emulator is loaded only here. */
 export async function testAll(projects: readonly ClassProject[], settings: Settings): Promise<void> {
-    const [{ testProject }, { buildPack }] = await Promise.all([
+    const [{ testProject }, { conditionsOf }, { buildPack }] = await Promise.all([
         import("../classroom/verify/test-project"),
+        import("../classroom/verify/run-conditions"),
         import("./build/on-demand"),
     ]);
     const mirror = await openMirror(settings.mirror);
@@ -69,6 +70,7 @@ export async function testAll(projects: readonly ClassProject[], settings: Setti
         return testProjects(projects, {
             ...settings,
             prepare: preparePacks,
+            conditionsOf: async lesson => conditionsOf(lesson, [await readFrozen(lesson.course)], settings.mirror),
             say: line => console.error(line),
             test: async (lesson, files) =>
                 withFrozenCourses([await readFrozen(lesson.course)], () =>

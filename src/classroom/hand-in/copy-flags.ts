@@ -10,6 +10,7 @@ export const FLAG_KINDS = [
     "source",
     "same-time",
     "similar",
+    "reference",
 ] as const;
 export type FlagKind = (typeof FLAG_KINDS)[number];
 
@@ -56,6 +57,7 @@ const SENTENCES: Record<FlagKind, (work: string, names: string) => string> = {
     source: (work, names) => `${work} was also handed in by ${names}.`,
     "same-time": (work, names) => `${work} passed in the same millisecond as that of ${names}, more than once.`,
     similar: (work, names) => `${work} has nearly the same files as that of ${names}, apart from the starter files.`,
+    reference: work => `${work} contains nearly all of the project's reference solution.`,
 };
 
 /** `place`: the lessons or steps, as the reader knows them. */

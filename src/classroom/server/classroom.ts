@@ -58,6 +58,8 @@ interface Verification {
     consider(room: Classroom, key: WorkKey): void;
     repeat(room: Classroom, key: WorkKey): void;
     onBoard(room: Classroom): Verifying | undefined;
+    /** After a course has changed: queues the projects whose runs are outdated. */
+    readProjects(room: Classroom): void;
 }
 
 export interface ClassroomParts {

@@ -4,20 +4,20 @@ import { mkdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import pLimit from "p-limit";
 import * as v from "valibot";
-import { filesOf } from "../../course/format/file-tree";
-import { needsReview, rubricRunSchema, type RubricRun } from "../../course/project/results";
+import { needsReview, type RubricRun } from "../../course/project/results";
 import { isSubmitted } from "../../course/project/submitted-files";
 import { messageOf } from "../../shared/errors";
 import { writeOutput } from "../../shared/node/caller-path";
 import { english } from "../../shared/i18n/translate";
 import type { GradedStudent } from "../grades/grades";
 import { submittedEvidence, untestable } from "../grades/marking/assessment";
-import { areSimilar, fingerprintOf, type Fingerprint } from "../grades/marking/similarity";
+import { isOutdated, mustRun, runRecordSchema, type Conditions, type RunRecord } from "../grades/marking/runs";
+import { likenessOf, resembling, similarityFlags } from "../grades/marking/similarity";
 import { pointsOf, type Mark } from "../grades/marks";
 import { digestOfFiles } from "../grades/projects/read-projects";
 import { indexBy } from "../grades/roster/index-by";
 import { fullName } from "../grades/students";
-import { flagSentence, OTHERS_LIMIT } from "../hand-in/copy-flags";
+import { flagSentence } from "../hand-in/copy-flags";
 import type { SourceCatalog, SourceLesson } from "./catalog";
 
 /** One submission. A team's has a mark for each member. */
@@ -35,6 +35,7 @@ export interface ProjectOptions {
     jobs: number;
     /** Called once before the first machine starts. */
     prepare(lessons: readonly SourceLesson[]): Promise<void>;
+    conditionsOf(lesson: SourceLesson): Promise<Conditions>;
     test(lesson: SourceLesson, files: Map<string, Uint8Array>): Promise<RubricRun>;
     say: (line: string) => void;
 }
@@ -63,65 +64,83 @@ export function projectsOf(students: readonly GradedStudent[], catalog: SourceCa
 }
 
 export async function flagSimilar(projects: readonly ClassProject[]): Promise<void> {
-    const fingerprints = new Map<ClassProject, Fingerprint>();
     for (const [id, own] of indexBy(projects, ({ lesson }) => [lesson.id])) {
-        const starter = filesOf(own[0]!.lesson.withSeed("").start);
-        for (const project of own) fingerprints.set(project, fingerprintOf(await project.files(), starter));
+        const lesson = own[0]!.lesson.withSeed("");
+        const compared = [];
         for (const project of own) {
-            const groups = project.members.flatMap(({ student }) => student.groups);
-            const others = own
-                .filter(other => other !== project && areSimilar(fingerprints.get(project)!, fingerprints.get(other)!))
-                .flatMap(({ members }) =>
-                    members.filter(({ student }) => !student.groups.some(group => groups.includes(group))),
-                )
-                .slice(0, OTHERS_LIMIT)
-                .map(({ student }) => fullName(student));
-            for (const { student, mark } of others.length > 0 ? project.members : []) {
-                mark.evidence.flags = [
-                    ...mark.evidence.flags,
-                    { kind: "similar", steps: mark.lesson.steps.map(step => step.id), others },
-                ];
-                student.flags.push(flagSentence("similar", others, id));
+            const { members } = project;
+            const teams = [project, ...members.flatMap(({ student }) => student.groups)];
+            compared.push({ members, teams, ...likenessOf(await project.files(), lesson) });
+        }
+        for (const one of compared) {
+            const others = resembling(one, compared).flatMap(({ members }) => members);
+            const names = others.map(({ student }) => fullName(student));
+            for (const { student, mark } of one.members) {
+                const flags = similarityFlags(mark.lesson, names, one.hasReference);
+                mark.evidence.flags = [...mark.evidence.flags, ...flags];
+                student.flags.push(...flags.map(flag => flagSentence(flag.kind, flag.others, id)));
             }
         }
     }
 }
 
-function takeRun({ members }: ClassProject, run: RubricRun): void {
-    for (const { mark, student } of members) {
+function takeResults({ members }: ClassProject, run: RubricRun): void {
+    for (const { mark } of members) {
         mark.run = run;
         Object.assign(mark.evidence, submittedEvidence(mark.lesson, run, mark.submission.at));
-        student.notes.push(...run.notes.filter(note => !student.notes.includes(note)));
     }
 }
 
-const savedSchema = v.pipe(v.string(), v.parseJson(), rubricRunSchema);
+function addNotes({ members }: ClassProject, notes: readonly string[]): void {
+    for (const { student } of members) student.notes.push(...notes.filter(note => !student.notes.includes(note)));
+}
+
+const savedSchema = v.pipe(v.string(), v.parseJson(), runRecordSchema);
+
+/** `key`: of the project. Release 1.2 used the digest of its files. */
+const pathOf = (folder: string, key: string, files: string): string =>
+    join(folder, `${createHash("sha256").update(key).update(files).digest("hex")}.json`);
+
+async function readRecord(path: string): Promise<RunRecord | undefined> {
+    const saved = v.safeParse(savedSchema, await readFile(path, "utf8").catch(() => undefined));
+    return saved.success ? saved.output : undefined;
+}
+
+const OUTDATED = "These results are from before a change of the tests, or of where images and packages come from.";
 
 /** Sets the results of the students' marks. One that needs review runs again next time, unless staff have marked it. */
 export async function testProjects(projects: readonly ClassProject[], options: ProjectOptions): Promise<void> {
     const { folder, only, say } = options;
+    const conditions = new Map<SourceLesson, Conditions>();
+    const readConditions = async (): Promise<void> => {
+        for (const lesson of new Set(projects.map(one => one.lesson)))
+            conditions.set(lesson, await options.conditionsOf(lesson));
+    };
+    await readConditions();
     const due: { project: ClassProject; path: string }[] = [];
     for (const project of projects) {
         const { lesson, members } = project;
         const { mark } = members[0]!;
         const unreadable = mark.submission.project?.unreadable;
         if (unreadable !== undefined) {
-            takeRun(project, untestable(lesson, unreadable));
+            takeResults(project, untestable(lesson, unreadable));
             continue;
         }
-        const key = createHash("sha256")
-            .update(lesson.digest())
-            .update(digestOfFiles(await project.files()))
-            .digest("hex");
-        const path = join(folder, `${key}.json`);
-        const saved = v.safeParse(savedSchema, await readFile(path, "utf8").catch(() => undefined));
-        if (saved.success) takeRun(project, saved.output);
-        const isOpen = !saved.success || (needsReview(saved.output) && pointsOf(mark).label === "held: needs review");
-        if (only ? members.some(({ student }) => only.includes(student)) : isOpen) due.push({ project, path });
+        const files = digestOfFiles(await project.files());
+        const path = pathOf(folder, lesson.id, files);
+        const saved = (await readRecord(path)) ?? (await readRecord(pathOf(folder, lesson.digest(), files)));
+        const now = conditions.get(lesson);
+        const isChosen = only?.some(student => members.some(member => member.student === student));
+        if (saved) takeResults(project, { items: saved.items, notes: saved.notes });
+        const isHeld = saved !== undefined && needsReview(saved) && pointsOf(mark).label === "held: needs review";
+        if (isChosen !== false && mustRun(saved, now, { isRequested: isChosen ?? isHeld, isSettled: false }))
+            due.push({ project, path });
+        else if (saved) addNotes(project, isOutdated(saved, now) ? [...saved.notes, OUTDATED] : saved.notes);
     }
     if (due.length === 0) return;
     await mkdir(folder, { recursive: true });
     await options.prepare([...new Set(due.map(({ project }) => project.lesson))]);
+    await readConditions(); // that may have built packs
     say(
         `Testing ${english("{count} {count, plural, one {submission} other {submissions}}", { count: due.length })}, ${options.jobs} at a time.`,
     );
@@ -135,8 +154,10 @@ export async function testProjects(projects: readonly ClassProject[], options: P
                 const run = await options
                     .test(lesson, await project.files())
                     .catch((thrown: unknown) => untestable(lesson, messageOf(thrown)));
-                await rename(await writeOutput(`${path}.${index}.new`, JSON.stringify(run)), path);
-                takeRun(project, run);
+                const record: RunRecord = { ...run, conditions: conditions.get(lesson) };
+                await rename(await writeOutput(`${path}.${index}.new`, JSON.stringify(record)), path);
+                takeResults(project, run);
+                addNotes(project, run.notes);
                 const { points, possible, label } = pointsOf(members[0]!.mark);
                 const seconds = Math.round((performance.now() - began) / 1000);
                 say(

@@ -65,9 +65,11 @@ describe.each(releasesWith("grades"))("the output folder of %s", release => {
         expect(readFileSync(join(output, "marks.csv"), "utf8")).toMatch(/^Ben Bo,.*,5,For the first try\./m);
     });
 
-    test("has the results of the tests, so none runs again", async () => {
-        await gradedBy(release, "site").expectSameMarks();
-        expect(testProject).not.toHaveBeenCalled();
+    test("does not say what its runs depended on, so each runs again once", async () => {
+        const { expectSameMarks } = gradedBy(release, "site");
+        await expectSameMarks();
+        await expectSameMarks();
+        expect(testProject).toHaveBeenCalledTimes(4);
     });
 
     test("keeps its hand marks when the tests run again", async () => {

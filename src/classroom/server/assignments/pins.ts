@@ -7,6 +7,7 @@ import { setDecision } from "../data/copy-decisions";
 import type { ClassDatabase } from "../data/database";
 import { assignments } from "../data/settings";
 import { examsOf } from "../exams/exam-list";
+import { requestRuns } from "../projects/data/runs";
 import { carriedDecisions } from "./carried-decisions";
 import { lessonTarget, markingOf, nextOutline, outlineOf, type CourseOutline } from "./course-outline";
 import { migrateOutline } from "./migrated-outline";
@@ -60,10 +61,12 @@ export async function followCourses(room: Classroom): Promise<void> {
     await db.write(() => store(db, catalog.outline));
 }
 
-function carryDecisions(db: ClassDatabase, before: CourseOutline, after: CourseOutline): void {
+/** Carries the decisions on copies over, and has projects tested again. */
+function followMarking(db: ClassDatabase, before: CourseOutline, after: CourseOutline): void {
     for (const next of after.lessons) {
         const pinned = before.lessons.find(({ id }) => id === next.id);
         if (!pinned || markingOf(pinned) === markingOf(next)) continue;
+        requestRuns(db, next.id);
         for (const student of studentsIn(db, next.id))
             for (const [step, decision] of Object.entries(carriedDecisions(db, student, pinned, next)))
                 setDecision(db, { student, lesson: next.id }, { version: next.version, step }, decision);
@@ -82,10 +85,11 @@ export async function acceptChanges(
     const { db, catalog } = room;
     await db.write(() => {
         alongside();
-        carryDecisions(db, catalog.outline, store(db, follow(room, catalog.outline, isAccepted)));
+        followMarking(db, catalog.outline, store(db, follow(room, catalog.outline, isAccepted)));
     });
     // computed again, since a course may have changed during the write
     catalog.markBy(follow(room, catalog.outline, isAccepted));
+    room.classes.verification?.readProjects(room);
     room.feeds.dropAll(); // boards reconnect, and get the lessons anew
     for (const { id: lesson } of catalog.lessons.filter(({ id }) => isAccepted(lessonTarget(id))))
         for (const student of studentsIn(db, lesson)) room.publishResult({ student, lesson });

@@ -1,4 +1,4 @@
-import { outdateRun } from "../projects/data/runs";
+import { requestRuns } from "../projects/data/runs";
 import { repositoryOf } from "../projects/data/repositories";
 import { followSections } from "../projects/data/membership";
 import { alone, keysOf, projectsInUse, teamOf } from "../projects/data/teams";
@@ -159,7 +159,7 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
         const asked = { by: staff.name, at: room.now() };
         const withdrawn = await room.db.write(() => {
             for (const repository of teams.flatMap(team => repositoryOf(room.db, team) ?? []))
-                outdateRun(room.db, repository);
+                requestRuns(room.db, lesson, repository);
             for (const key of keys) outdateVerdicts(room.db, key, asked);
             return keys.filter(key => setAccepted(room.db, key, false, asked));
         });

@@ -1,4 +1,5 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
+import { runTables } from "../projects/run-tables";
 import { submissionTables } from "../projects/submission-tables";
 import { projectTables } from "../projects/tables";
 import { assignmentTables } from "../assignments/tables";
@@ -148,5 +149,5 @@ export const migrations: readonly string[] = [
     practiceTables,
     markingTables + announcementTables,
     projectTables,
-    submissionTables,
+    submissionTables + runTables,
 ];

@@ -4,7 +4,7 @@ import { assess } from "../../grades/marking/assess";
 import { submittedEvidence, type Assessment, type Terms } from "../../grades/marking/assessment";
 import type { Explanations } from "../../grades/marking/feedback";
 import { countedIn, passKey, type Evidence } from "../../grades/marking/mark";
-import { OTHERS_LIMIT } from "../../hand-in/copy-flags";
+import { similarityFlags } from "../../grades/marking/similarity";
 import type { CatalogLesson } from "../catalog";
 import type { ClassDatabase } from "../data/database";
 import { loadRecord } from "../data/progress";
@@ -81,13 +81,11 @@ export function projectEvidence(
 ): Pick<Evidence<number>, "versions" | "verdicts" | "received" | "flags" | "due"> {
     if (!submission) return { versions: [], verdicts: {}, received: {}, flags: [], due };
     const steps = lesson.steps.map(({ id }) => id);
-    const others = similarTo(db, submission.repository)
-        .flatMap(other => membersOf(db, other))
-        .slice(0, OTHERS_LIMIT);
+    const others = similarTo(db, submission.repository).flatMap(other => membersOf(db, other));
     return {
         ...submittedEvidence(lesson, run, submission.at),
         received: Object.fromEntries(steps.map(step => [passKey(lesson.version, step), submission.at])),
-        flags: others.length > 0 ? [{ kind: "similar", steps, others }] : [],
+        flags: run ? similarityFlags(lesson, others, runOf(db, submission)?.hasReference) : [],
         due,
     };
 }

@@ -1,6 +1,7 @@
 /** Replays challenges and tests projects as they arrive, in one queue for all classes. */
 import type { ProjectFiles } from "../../../course/project/submitted-files";
 import type { Tested } from "../projects/data/runs";
+import { ProjectConditions } from "./project-conditions";
 import { testSubmission, untested, type Untested } from "./untested";
 import { courseOf, isExamLesson } from "../../../course/format/lesson-address";
 import type { Stop } from "../../../shared/async/lifetime";
@@ -9,6 +10,7 @@ import { messageOf } from "../../../shared/errors";
 import type { StoredProgress } from "../../../shared/storage/stores";
 import type { Verifying } from "../../api/model";
 import type { Arrivals } from "../../grades/marking/lateness";
+import type { Conditions } from "../../grades/marking/runs";
 import { mergeVerdicts, shownVerdict, type Verdicts } from "../../grades/marking/verdicts";
 import type { HandedLesson } from "../../hand-in/hand-in";
 import type { Classroom } from "../classroom";
@@ -41,6 +43,8 @@ export interface Verifier {
         signal: AbortSignal,
         uploaded?: Bytes,
     ): Promise<Tested>;
+    /** Those that `testProject` would report now. */
+    conditionsOf?(lesson: string, signal: AbortSignal, uploaded?: Bytes): Promise<Conditions>;
 }
 
 /**
@@ -79,6 +83,13 @@ export class VerificationQueue {
     /** A moving average of each lesson's replays, in milliseconds. */
     readonly #times = new Map<string, number>();
     #timer: NodeJS.Timeout | undefined;
+    readonly #conditions = new ProjectConditions(
+        (room, lesson, signal) => this.verifier.conditionsOf?.(lesson, signal, uploadedCourse(room, lesson)),
+        (room, lesson) => {
+            for (const { id } of allStudents(room.db)) this.consider(room, { student: id, lesson });
+            room.publishSettings();
+        },
+    );
 
     constructor(
         private readonly verifier: Verifier,
@@ -99,7 +110,16 @@ export class VerificationQueue {
         for (const { lesson, milliseconds } of replayTimes(room.db)) this.#times.set(lesson, milliseconds);
         for (const { id } of allStudents(room.db))
             for (const lesson of lessonsOf(room.db, id)) this.consider(room, { student: id, lesson }, 0);
-        return room.onResult(key => this.consider(room, key));
+        this.readProjects(room);
+        const stops = [
+            room.onResult(key => this.consider(room, key)),
+            room.catalog.onChange(() => this.readProjects(room)),
+        ];
+        return () => stops.forEach(stop => stop());
+    }
+
+    readProjects(room: Classroom): void {
+        this.#conditions.refresh(room);
     }
 
     /** Queues the work if it needs a replay. */
@@ -150,11 +170,12 @@ export class VerificationQueue {
         clearInterval(this.#timer);
         const running = [...this.#entries.values()].flatMap(entry => entry.running ?? []);
         for (const { abort } of running) abort.abort();
-        await Promise.all(running.map(({ ended }) => ended));
+        await Promise.all([this.#conditions.close(), ...running.map(({ ended }) => ended)]);
     }
 
     #due(room: Classroom, key: WorkKey): Unverified | Untested | undefined {
-        if (room.catalog.current(key.lesson)?.project) return this.verifier.testProject && untested(room, key);
+        if (room.catalog.current(key.lesson)?.project)
+            return this.verifier.testProject && untested(room, key, this.#conditions.of(room, key.lesson));
         return this.covers(key.lesson) ? unverified(room, key) : undefined;
     }
 
@@ -200,7 +221,7 @@ export class VerificationQueue {
         const began = this.now();
         const test = (files: ProjectFiles): Promise<Tested> =>
             this.verifier.testProject!({ lesson: key.lesson, files }, signal, uploadedCourse(room, key.lesson));
-        await testSubmission(room, due, test, signal);
+        await testSubmission(room, due, test, this.#conditions, signal);
         this.#noteTime(room, key, this.now() - began);
     }
 

@@ -1,21 +1,19 @@
 /** The process of one replay, or one run of a project's tests, for `class`. */
 import { once } from "node:events";
-import type { Tested } from "../../../classroom/server/projects/data/runs";
 import { openMirror } from "../../mirror";
-import { filesOf } from "../../../course/format/file-tree";
-import { fingerprintOf } from "../../../classroom/grades/marking/similarity";
+import { likenessOf } from "../../../classroom/grades/marking/similarity";
 import { testProject } from "../../../classroom/verify/test-project";
 import { SandboxRouter } from "../../../authoring/solve/sandbox-router";
-import type { Verdicts } from "../../../classroom/grades/marking/verdicts";
+import { conditionsOf } from "../../../classroom/verify/run-conditions";
 import { lessonInFiles, lessonInPackage, readCatalog, type SourceLesson } from "../../../classroom/verify/catalog";
 import { verifyRouted } from "../../../classroom/verify/verify-class";
 import { openVm } from "../../../classroom/verify/vm";
 import { readFrozen } from "../../../image/headless/frozen/folder";
-import { withFrozenCourses } from "../../../image/headless/frozen/scope";
+import { frozenCoursesInScope, withFrozenCourses } from "../../../image/headless/frozen/scope";
 import { currentImage } from "../../../image/store/current-image";
 import { messageOf } from "../../../shared/errors";
 import { withSandboxMachines } from "../../sandboxes";
-import type { ReplayRequest, ReplayResponse } from "./verifier";
+import type { Finding, ReplayRequest, ReplayResponse } from "./verifier";
 
 const stopped = new AbortController();
 // not at once, so that a sandbox is removed first
@@ -35,21 +33,24 @@ async function run(
     lesson: SourceLesson,
     { work, mirror: mirrored, milliseconds }: ReplayRequest,
     sandboxes: SandboxRouter | undefined,
-): Promise<Verdicts | Tested> {
+): Promise<Finding> {
     if ("handed" in work)
         return verifyRouted(
             { ...work, withSeed: lesson.withSeed },
             { openVm: openUnlessStopped, milliseconds, sandboxes },
             () => undefined,
         );
+    const conditions = await conditionsOf(lesson, frozenCoursesInScope(), mirrored);
+    if (!work.files) return conditions;
     const [project, mirror] = [lesson.withSeed(""), await openMirror(mirrored)];
     return {
         run: await testProject(project, work.files, { sandboxes, mirror, milliseconds, signal: stopped.signal }),
-        fingerprint: fingerprintOf(work.files, filesOf(project.start)),
+        conditions,
+        ...likenessOf(work.files, project),
     };
 }
 
-async function replay(request: ReplayRequest): Promise<Verdicts | Tested> {
+async function replay(request: ReplayRequest): Promise<Finding> {
     const { work, inMemory, sandboxes } = request;
     await currentImage(); // a missing image is the server's problem, not a verdict
     const id = "handed" in work ? work.handed.id : work.lesson;

@@ -7,6 +7,7 @@ import type { MirrorSettings } from "../../mirror";
 import type { ProjectFiles } from "../../../course/project/submitted-files";
 import type { Tested } from "../../../classroom/server/projects/data/runs";
 import type { CourseFolder } from "../../../authoring/course-folder";
+import type { Conditions } from "../../../classroom/grades/marking/runs";
 import type { Verdicts } from "../../../classroom/grades/marking/verdicts";
 import type { Verifier } from "../../../classroom/server/verification/queue";
 import { courseOf, examCourseId } from "../../../course/format/lesson-address";
@@ -38,7 +39,8 @@ type ExamSource = Pick<CourseFolder, "about" | "files">;
 export type OpenVerifier = (courses: { published: readonly string[]; examSources: readonly ExamSource[] }) => Verifier;
 
 export interface ReplayRequest {
-    work: Parameters<Verifier["verify"]>[0] | { lesson: string; files: ProjectFiles };
+    /** A project without files asks only for the conditions of a run. */
+    work: Parameters<Verifier["verify"]>[0] | { lesson: string; files?: ProjectFiles };
     /** Only for a project. */
     mirror?: MirrorSettings | undefined;
     /** Folders. They are read for each replay, so that a corrected check takes effect. */
@@ -49,12 +51,13 @@ export interface ReplayRequest {
     milliseconds: number;
 }
 
-export type ReplayResponse = { found: Verdicts | Tested } | { problem: string };
+export type Finding = Verdicts | Tested | Conditions;
+export type ReplayResponse = { found: Finding } | { problem: string };
 
 /** Milliseconds that the process gets beyond the replay's own limit, to start and to stop. */
 const GRACE = 5 * 60_000;
 
-async function replay<Found extends Verdicts | Tested>(request: ReplayRequest, signal: AbortSignal): Promise<Found> {
+async function replay<Found extends Finding>(request: ReplayRequest, signal: AbortSignal): Promise<Found> {
     const child = fork(join(root, "src/cli/commands/class/replay-main.ts"), {
         cwd: root,
         execArgv: ["--import", "tsx", "--disable-warning=ExperimentalWarning"],
@@ -95,6 +98,8 @@ export function verifierFor(
             projectsOnly: examsOnly && examSources.length === 0,
             testProject: (work, signal, inMemory) =>
                 replay({ work, courses, inMemory, sandboxes, mirror, milliseconds }, signal),
+            conditionsOf: (lesson, signal, inMemory) =>
+                replay({ work: { lesson }, courses, inMemory, sandboxes: undefined, mirror, milliseconds }, signal),
             verify(work, signal, uploaded) {
                 const exam = examSources.find(({ about }) => examCourseId(about.id) === courseOf(work.handed.id));
                 return replay({ work, courses, inMemory: exam ?? uploaded, sandboxes, milliseconds }, signal);

@@ -49,9 +49,15 @@
         {#if marking.rows.some(({ isReleased }) => isReleased)}<button class="button" onclick={() => release(false)}
                 >Withdraw the release</button
             >{/if}
-        {#if lesson.project && view.board?.settings.verifying}<button class="button" onclick={runAgain}
-                >Run the tests now</button
-            >{/if}
+        {#if lesson.project && view.board?.settings.verifying}
+            {#if marking.rows.some(({ isReleased }) => isReleased)}<ConfirmButton
+                    label="Run the tests now"
+                    warning="This includes the released marks. If a result changes, so does the mark that the students and the LMS have."
+                    confirm="Test every submission again"
+                    onconfirm={runAgain}
+                />
+            {:else}<button class="button" onclick={runAgain}>Run the tests now</button>{/if}
+        {/if}
     </div>
     {#if lesson.project}
         <form class="form-row" onsubmit={save}>

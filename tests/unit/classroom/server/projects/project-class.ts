@@ -1,6 +1,6 @@
 /** A class with a project, and the computer's git. The tests of a submission are faked: each line of FAILS names a failing item. */
 import { expect } from "vitest";
-import { fingerprintOf } from "../../../../../src/classroom/grades/marking/similarity";
+import { likenessOf } from "../../../../../src/classroom/grades/marking/similarity";
 import type { Verifier } from "../../../../../src/classroom/server/verification/queue";
 import { decodeText, encodeText } from "../../../../../src/shared/bytes/bytes";
 import { laptopRemote } from "../../../../../src/shared/domain/class-git";
@@ -25,7 +25,7 @@ export const verifier: Verifier = {
             serve: result("serve"),
             [HIDDEN]: { ...result("hidden"), title: "It does not run as root" },
         };
-        return { run: { items, notes: [] }, fingerprint: fingerprintOf(files, new Map()) };
+        return { run: { items, notes: [] }, ...likenessOf(files, { start: {}, solution: {} }) };
     },
 };
 
