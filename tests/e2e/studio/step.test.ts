@@ -19,7 +19,22 @@ test("a step is recorded, gets checks of its own, and is proved", { timeout: WHO
     await studio.shows("No problems");
     await expect.poll(() => visit.page.locator(".monaco-editor:visible").innerText()).toMatch(/name:\s+till/);
 
+    await studio.enter("Try");
+    await studio.student.ready();
+    await studio.student.writeFile("notes.txt", "written under Try");
+
     // the proof runs the checks before and after the recorded command, in a fresh guest
     expect(await studio.prove()).toContain("The lesson is proved.");
+
+    await studio.enter("Try");
+    await studio.student.ready();
+    await studio.succeeds("grep -q 'under Try' notes.txt");
+    await studio.button("Start over").click();
+    await studio.shows("Your changes to notes.txt are in no recording");
+    await studio.button("Stay here").click();
+    await studio.button("Record").click();
+    await studio.button("Discard them").click();
+    await studio.settled();
+    await studio.button("Record step 2").waitFor();
     expect(visit.complaints).toEqual([]);
 });

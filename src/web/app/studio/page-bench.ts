@@ -23,6 +23,7 @@ import { needsOf } from "../session/machine-needs";
 import { Session } from "../session/session";
 import { startMachine } from "../startup/starting";
 import type { Machines } from "./machines";
+import { followTriedFiles } from "./tried-files";
 
 export interface Restored {
     point: KeptPoint;
@@ -39,6 +40,8 @@ export class PageBench implements Bench {
     /** Counts the stops, so that a start that was overtaken gives up. */
     #stops = 0;
     #folder: string | undefined;
+    /** Only while `opened` is a student's. */
+    #triedFiles: (() => string[]) | undefined;
 
     constructor(
         private readonly machines: Machines,
@@ -75,9 +78,16 @@ export class PageBench implements Bench {
         this.workbench.start();
     }
 
+    get triedFiles(): string[] {
+        return this.#triedFiles?.() ?? [];
+    }
+
     async show(lesson: Lesson, folder: string): Promise<void> {
-        if (folder === this.#folder) return this.opened.state.engine.revise(lesson);
+        const { engine } = this.opened.state;
+        // renaming the lesson's folder must not discard them
+        const isSame = folder === this.#folder || (this.triedFiles.length > 0 && lesson.id === engine.state.lesson.id);
         this.#folder = folder;
+        if (isSame) return engine.revise(lesson);
         await this.#change(lesson, undefined);
     }
 
@@ -85,20 +95,17 @@ export class PageBench implements Bench {
         await this.start(lesson, "student");
     }
 
+    async resumeAsStudent(): Promise<void> {
+        this.stop();
+        this.user.set("student");
+        await this.#startMachine(this.opened.state.engine.state.lesson);
+    }
+
     /** Resolves when the lesson's setup has ended. */
     async start(lesson: Lesson, user: User, from?: Restored): Promise<Machine> {
-        const { machines, session } = this;
         // a restored guest has the files
         await this.#change(from ? { ...lesson, start: {} } : lesson, user);
-        this.workbench.terminals.recall(from?.memory.terminals.map(one => ({ ...one, emptyPrompt: true })) ?? []);
-        const machine = machines.create(lesson, from?.point);
-        const life = from && { key: from.memory.key, since: from.memory.since, gaps: [] };
-        await session.start({
-            ...startMachine(machine, from?.point, machines.packs.forVm(from ? undefined : lesson)),
-            life,
-        });
-        if (session.state.kind === "failed") throw session.state.error;
-        return machine;
+        return this.#startMachine(lesson, from);
     }
 
     stop(): void {
@@ -109,6 +116,19 @@ export class PageBench implements Bench {
 
     openTarget(lesson: Lesson, signal: AbortSignal): Promise<OpenTarget> {
         return this.machines.openTarget(lesson, signal);
+    }
+
+    async #startMachine(lesson: Lesson, from?: Restored): Promise<Machine> {
+        const { machines, session } = this;
+        this.workbench.terminals.recall(from?.memory.terminals.map(one => ({ ...one, emptyPrompt: true })) ?? []);
+        const machine = machines.create(lesson, from?.point);
+        const life = from && { key: from.memory.key, since: from.memory.since, gaps: [] };
+        await session.start({
+            ...startMachine(machine, from?.point, machines.packs.forVm(from ? undefined : lesson)),
+            life,
+        });
+        if (session.state.kind === "failed") throw session.state.error;
+        return machine;
     }
 
     async #change(lesson: Lesson, user: User): Promise<void> {
@@ -123,6 +143,8 @@ export class PageBench implements Bench {
         if (stops === this.#stops) await this.session.change(opened);
         if (stops !== this.#stops) throw new DOMException("Another machine has taken its place.", "AbortError");
         this.opened.state.engine.dispose();
+        this.#triedFiles =
+            user === "student" ? followTriedFiles(opened, () => this.session.state.kind === "ready") : undefined;
         this.opened.set(opened);
         this.workbench.change(opened, undefined, user === "student");
         if (user === "author")

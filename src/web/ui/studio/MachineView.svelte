@@ -26,7 +26,7 @@
     <FailurePanel />
     {#if studio.mode === "Try"}
         <p class="form-row">
-            You are taking the lesson as a student. Changed start files and setups need a fresh machine.
+            You are taking the lesson as a student. Changed start files and setups apply when you start over.
             <button class="button" onclick={() => studio.tryAsStudent()}>Start over</button>
         </p>
     {/if}

@@ -46,9 +46,13 @@ export interface Bench {
     readonly workbench: Workbench;
     /** undefined: no machine runs. */
     readonly user: Readable<User>;
+    /** Paths of the files written under Try. They outlast `stop`, but not another lesson, a recording or `startAsStudent`. */
+    readonly triedFiles: readonly string[];
     /** In the student's view. Another folder than before stops the machine; the id may change with any typo. */
     show(lesson: Lesson, folder: string): Promise<void>;
     startAsStudent(lesson: Lesson): Promise<void>;
+    /** A fresh machine for the files and progress that Try had before `stop`. */
+    resumeAsStudent(): Promise<void>;
     stop(): void;
     /** A fresh machine without terminals on the screen. */
     openTarget(lesson: Lesson, signal: AbortSignal): Promise<OpenTarget>;

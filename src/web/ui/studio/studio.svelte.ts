@@ -143,15 +143,18 @@ export class Studio {
     async enter(mode: Mode): Promise<void> {
         const { bench } = this.parts;
         await this.editor.saveAll();
-        if (mode === "Try" && bench.user.state !== "student") return this.tryAsStudent();
+        if (mode === "Try" && bench.user.state !== "student")
+            return bench.triedFiles.length > 0 ? this.#resumeTry() : this.tryAsStudent();
         if (mode === "Record" && this.course.lesson?.project)
             return bench.workbench.notices.say("A project has no steps to record. Write its items under Edit.");
         if (mode === "Record" && this.holder === "Prove") return this.#sayHeld();
+        const takesMachine = mode === "Record" && bench.user.state !== "author" && !this.recording.take;
+        if (takesMachine && !(await this.recording.mayDiscardFiles())) return;
         this.#mode = mode;
-        if (mode === "Record" && bench.user.state !== "author" && !this.recording.take) await this.recording.goToEnd();
+        if (takesMachine) await this.recording.goToEnd();
     }
 
-    /** In a fresh machine. Never rejects. */
+    /** From the start files, in a fresh machine. Never rejects. */
     async tryAsStudent(): Promise<void> {
         try {
             const lesson = this.course.requireLesson();
@@ -164,7 +167,19 @@ export class Studio {
     }
 
     async prove(): Promise<void> {
-        if (await this.#mayTakeMachine()) await this.proof.run();
+        // a proof has machines of its own, so the files of Try wait for it
+        const losesNothing = !this.holder && this.parts.bench.user.state !== "author";
+        if (losesNothing || (await this.#mayTakeMachine())) await this.proof.run();
+    }
+
+    async #resumeTry(): Promise<void> {
+        if (this.holder) return this.#sayHeld();
+        const { bench } = this.parts;
+        this.#mode = "Try";
+        bench.workbench.notices.say(
+            "Your files and progress are kept, but containers and images are not: this is a fresh machine.",
+        );
+        await bench.resumeAsStudent().catch(this.report);
     }
 
     async #mayTakeMachine(): Promise<boolean> {

@@ -23,6 +23,8 @@ import type { CourseView } from "../course-view.svelte";
 import { Task } from "../task.svelte";
 import type { SavedTake } from "./saved-take";
 
+const NAMED_FILES = 5;
+
 export const isWay = ({ kind }: Pick<Take, "kind">): boolean => kind === "right" || kind === "wrong";
 
 /** Records a take, has its author review it, and writes it into the lesson. */
@@ -66,10 +68,10 @@ export class Recording {
         );
     }
 
-    /** Paths of the files that the author has written in the machine outside a recording. */
+    /** Paths of the files that the author has written in the machine outside a recording, or under Try. */
     get unrecordedFiles(): string[] {
-        const actions = this.bench.user.state === "author" ? this.machine.actions.state : [];
-        return [...new Set(actions.flatMap(one => (one.kind === "save" ? one.path : [])))];
+        if (this.bench.user.state !== "author") return [...this.bench.triedFiles];
+        return [...new Set(this.machine.actions.state.flatMap(one => (one.kind === "save" ? one.path : [])))];
     }
 
     async recover(): Promise<void> {
@@ -87,9 +89,12 @@ export class Recording {
         await editor.saveAll();
         const files = this.unrecordedFiles;
         if (files.length === 0) return true;
+        // under Try, one `npm install` writes thousands
+        const more = files.length - NAMED_FILES;
+        const names = files.slice(0, NAMED_FILES).join(", ") + (more > 0 ? ` and ${more} more` : "");
         return question.ask({
             title: "Discard unrecorded files?",
-            text: `This needs another machine. Your changes to ${files.join(", ")} are in no recording, and will be lost.`,
+            text: `This needs another machine. Your changes to ${names} are in no recording, and will be lost.`,
             yes: "Discard them",
             no: "Stay here",
             danger: true,
