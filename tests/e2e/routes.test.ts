@@ -9,6 +9,7 @@ test("containers survive changes of lesson and reloads", async () => {
     onTestFinished(() => visit.close());
     const { page, student } = visit;
     const status = (name: RegExp) => page.getByRole("button", { name }).waitFor({ timeout: SLOW });
+    const notice = (text: RegExp) => page.getByText(text).waitFor({ timeout: SLOW });
     const has = async (container: string) => (await student.type(`docker inspect -f . ${container}`)).code === 0;
     async function go(lesson: string, title: string): Promise<void> {
         await page.evaluate(lesson => void (location.hash = `#/${lesson}`), lesson);
@@ -32,15 +33,35 @@ test("containers survive changes of lesson and reloads", async () => {
 
     await step("a lesson returns with its own containers from another VM", async () => {
         await student.type("docker create --name second busybox");
+        await status(/^Containers\s+saved/);
+        await reload();
         await go("containers/why", "Why containers?");
+        expect(await has("second"), "made since the lesson was left").toBe(true);
         // without a change of lesson, the playground starts a fresh VM
         await page.goto("about:blank");
         await page.goto(`${visit.url}#/playground`);
+        await notice(/starts on a fresh machine/);
         await student.ready();
         expect(await has("first")).toBe(false);
-        await go("images/flask", "Flask in a container");
+        await student.type("docker volume create elsewhere");
+        await Promise.all([notice(/resumes with the containers/), go("images/flask", "Flask in a container")]);
         expect([await has("first"), await has("second")]).toEqual([true, true]);
     });
+
+    await step(
+        "a reload right after a change of lesson keeps the containers, and a phone shows their state",
+        async () => {
+            const size = page.viewportSize()!;
+            await page.setViewportSize({ width: 390, height: 844 });
+            await page.evaluate(() => void (location.hash = "#/compose/health"));
+            await notice(/Containers and images stay/);
+            await status(/^(Saving containers|Containers)/);
+            await page.reload();
+            await page.setViewportSize(size);
+            await student.ready();
+            expect([await has("first"), await has("second")]).toEqual([true, true]);
+        },
+    );
 
     await step("work that is not saved is called so, and named after a reload that loses it", async () => {
         await student.type("docker volume create saved");

@@ -1,6 +1,6 @@
 /**
  * Saves checkpoints of the VM, with everything that the page needs to resume: after each passed step, when the student
- * pauses, changes lesson or leaves, and when they ask. Lessons may share a VM, but each has checkpoints of its own.
+ * pauses, changes lesson or leaves, and when they ask. Lessons may share a VM (shared-vm.ts), but each has checkpoints of its own.
  */
 import { deferred } from "../../../shared/async/deferred";
 import { asDrydockError, DrydockError, isAbort } from "../../../shared/errors";
@@ -20,6 +20,7 @@ import { currentMemory, writePageMemory, type PageMemory } from "./page-memory";
 import type { Session } from "../session/session";
 import { saveNote } from "./save-note";
 import { reportSetAside, setAside } from "./set-aside";
+import { noteLastVm, noteSaved, noteShared, otherVmNotice, takeoverOf } from "./shared-vm";
 import { mayChangeVm, UnsavedCommands } from "./unsaved-commands";
 import { VmRecord } from "./vm-record";
 
@@ -29,7 +30,8 @@ export interface MachineKeeperOptions {
     session: Pick<
         Session,
         "state" | "subscribe" | "stall" | "keep" | "busy" | "inputHold" | "worked" | "changed" | "typed" | "renewed"
-    >;
+    > &
+        Partial<Pick<Session, "hasRealImages">>;
     points: () => Promise<KeptPoints>;
     /** The lesson that the machine is in. */
     present(): KeptLesson;
@@ -38,7 +40,7 @@ export interface MachineKeeperOptions {
     from: KeptPoint | undefined;
     /** Adds to what the page saves with each checkpoint. */
     amend?: (memory: PageMemory) => PageMemory;
-    /** A machine could not be kept. Told once, until one is kept again. Or: a checkpoint is unreadable, or lacks work. */
+    /** A machine could not be kept. Told once, until one is kept again. Or: a checkpoint is unreadable, lacks work, or is of another VM than the last. */
     onProblem: (error: DrydockError) => void;
 }
 
@@ -75,7 +77,7 @@ export class MachineKeeper {
         this.#from = from;
         if (from) {
             this.#saved(this.#presentId, from);
-            this.#vm.isInherited = from.lesson !== this.#presentId; // by the note of an earlier release
+            this.#vm.isInherited = from.lesson !== this.#presentId;
         }
         this.#publish();
         this.#lifetime.add(
@@ -107,6 +109,7 @@ export class MachineKeeper {
         this.#lifetime.add(session.subscribe(state => (this.#protectUnrestored(state), this.#saveInherited())));
         this.#setAside = reportSetAside(this.#presentId, points, onProblem);
         this.#commands.reportLost(this.#presentId, onProblem);
+        this.#reportOtherVm();
         this.#saveInherited();
         return this.#lifetime.end;
     }
@@ -119,7 +122,7 @@ export class MachineKeeper {
 
     /** Whether this VM continues that checkpoint, so that restoring it would gain nothing. */
     continues({ id }: Pick<KeptPoint, "id">): boolean {
-        return this.#vm.own.has(id);
+        return this.#vm.own.has(id) || id === this.#vm.unrestored; // a return to its lesson would only fail in the same way
     }
 
     /** Keeps the machine after each step that passes, and when the student adds a file that only the VM can hold. */
@@ -151,7 +154,9 @@ export class MachineKeeper {
         if (this.#hasWork) this.#vm.behind.add(this.#presentId);
         this.#vm.isUsed ||= this.#hasWork;
         this.#lessonChanges++;
+        const left = this.#presentId;
         const changed = change();
+        if (this.#vm.isUsed) noteShared([left, this.#presentId], this.#vm);
         this.#turn = Promise.allSettled([this.#turn, changed]);
         this.#commands.reportLost(this.#presentId, this.#options.onProblem);
         this.#vm.isInherited = this.#vm.isUsed;
@@ -245,8 +250,18 @@ export class MachineKeeper {
 
     #saved(lesson: string, point: KeptPoint, vm: VmRecord = this.#vm): void {
         vm.own.add(point.id);
+        vm.newest = point.id;
         vm.latest.set(lesson, point);
         vm.isUsed = true;
+    }
+
+    /** A drill's VM is known to be apart, so it does not count. */
+    #reportOtherVm(): void {
+        const { present, from, onProblem } = this.#options;
+        if (present().engine.state.lesson.drill) return;
+        const notice = otherVmNotice(this.#presentId, from);
+        if (notice) onProblem(notice);
+        noteLastVm(from);
     }
 
     /** Without a checkpoint of its own, the lesson would return from a reload without what the VM has now. */
@@ -263,7 +278,7 @@ export class MachineKeeper {
         const from = this.#from;
         if (!from || state.kind !== "ready" || !state.fallback?.code.startsWith("point.")) return;
         this.#forgetVm();
-        this.#vm.own.add(from.id); // a return to its lesson would only fail in the same way
+        this.#vm.unrestored = from.id;
         this.#turn = this.#turn.then(() => setAside(from, NOT_RESTORED, this.#options.points));
     }
 
@@ -330,6 +345,7 @@ export class MachineKeeper {
         const { session, present, terminals, amend = memory => memory } = this.#options;
         const { engine, workspace } = present();
         const { lesson, current } = engine.state;
+        const { hasRealImages } = session;
         const vm = this.#vm;
         const work = this.#times.unkept ? 1 : 0;
         const ended = this.#times.begin();
@@ -348,6 +364,9 @@ export class MachineKeeper {
                 return writePageMemory(amend(currentMemory(life, { engine, workspace }, terminals())));
             });
             this.#saved(lesson.id, point, vm);
+            // the other lessons need the catalogue's images
+            if (!hasRealImages) noteSaved(point, vm);
+            if (!lesson.drill) noteLastVm(point);
             if (isCurrent()) vm.behind.delete(lesson.id);
             onCommandsSaved();
             vm.error = this.#told = undefined;
@@ -367,7 +386,9 @@ export class MachineKeeper {
     /** Before the lesson's first point of a machine: what is kept from now on is where the lesson goes on. */
     async #note(lesson: string, vm: VmRecord): Promise<void> {
         if (vm.noted.has(lesson)) return;
-        saveNote(lesson, { from: vm.latest.get(lesson)?.id, before: await this.ids() });
+        const before = await this.ids();
+        const takeover = takeoverOf(lesson, vm);
+        saveNote(lesson, { from: takeover ? takeover.over : vm.latest.get(lesson)?.id, before, takeover });
         vm.noted.add(lesson);
     }
 }

@@ -7,6 +7,7 @@ import type { Lesson } from "../../../course/format/lesson";
 import type { KeptPoint, KeptPoints } from "../../../machine/checkpoints";
 
 const KEY = "drydock.machine:";
+const SET_ASIDE = ".set-aside";
 
 /** Notes of release 318b8ed have this form without the field. */
 const VERSION = 1;
@@ -21,7 +22,22 @@ export interface MachineNote {
     before: readonly string[];
     /** The student wants files and progress of that moment, too. */
     back?: boolean;
+    takeover?: Takeover | undefined;
 }
+
+/** The lesson shares its VM with others, so its newest containers and images may be in a checkpoint of one of those. */
+export interface Takeover {
+    /** That VM's newest checkpoint; undefined: it could not be saved. */
+    from?: string | undefined;
+    /** The lesson's own checkpoint, which that VM continues. If the lesson has got another since, the takeover is void. */
+    over?: string | undefined;
+}
+
+export const lessonsWithNotes = (): string[] =>
+    profileStorage()
+        .keys()
+        .filter(key => key.startsWith(KEY) && !key.endsWith(SET_ASIDE))
+        .map(key => key.slice(KEY.length));
 
 /** A note that is damaged or newer is copied aside, and the lesson resumes from its newest checkpoint. */
 export function readNote(lesson: string): MachineNote | undefined {
@@ -29,7 +45,7 @@ export function readNote(lesson: string): MachineNote | undefined {
         const text = profileStorage().getItem(KEY + lesson);
         if (text === null) return undefined;
         const note = parseNote(text);
-        if (!note) profileStorage().setItem(`${KEY}${lesson}.set-aside`, text);
+        if (!note) profileStorage().setItem(KEY + lesson + SET_ASIDE, text);
         return note ?? { before: [] };
     } catch (thrown) {
         console.warn("Could not look up the lesson's last checkpoint.", thrown);
@@ -64,7 +80,7 @@ export async function lastPoint(lesson: string, open: () => Promise<KeptPoints>)
     }
 }
 
-/** A note of an earlier release may name the checkpoint of another lesson, whose VM this one took over. */
+/** A note may name the checkpoint of another lesson, whose VM this one took over. */
 export const resumesIn = (
     { id, cluster, project }: Pick<Lesson, "id" | "cluster" | "project">,
     point: Pick<KeptPoint, "lesson">,
@@ -82,10 +98,12 @@ export async function resumePoint(
 /** `points`: newest first. */
 export function choosePoint(
     lesson: string,
-    { from, before, back }: MachineNote,
+    { from, before, back, takeover }: MachineNote,
     points: readonly KeptPoint[],
 ): KeptPoint | undefined {
     const noted = points.find(({ id }) => id === from);
     if (back) return noted;
-    return points.find(point => point.lesson === lesson && !before.includes(point.id)) ?? noted;
+    const own = points.find(point => point.lesson === lesson && !before.includes(point.id)) ?? noted;
+    if (own && own.id !== takeover?.over) return own;
+    return points.find(({ id }) => id === takeover?.from) ?? own;
 }

@@ -28,9 +28,11 @@ export function recalled(
     if (!point && !memory && machine.checkpoints) return starting;
     const { id } = lesson.engine.state.lesson;
     const note = point && readNote(id);
+    // the commands and files in another lesson's checkpoint are that lesson's
+    const own = point && point.lesson !== id ? undefined : memory;
     const started = starting.started.then(async () => {
         try {
-            await recallLesson(lesson, memory, machine.state, note?.back === true);
+            await recallLesson(lesson, own, machine.state, note?.back === true);
             if (note?.back) writeNote(id, { from: note.from, before: note.before });
         } catch (thrown) {
             onProblem(notRecalled(thrown));

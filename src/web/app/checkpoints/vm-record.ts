@@ -5,7 +5,11 @@ import type { KeptPoint } from "../../../machine/checkpoints";
 export class VmRecord {
     /** Ids of the checkpoint that it started from and of those saved from it. */
     readonly own = new Set<string>();
-    /** The newest of those, by lesson. */
+    /** Id of the newest of those. */
+    newest: string | undefined;
+    /** Id of the checkpoint in whose place it started, because that could not be restored. */
+    unrestored: string | undefined;
+    /** The newest of its own, by lesson. */
     readonly latest = new Map<string, KeptPoint>();
     /** Lessons for which it is noted that they resume in this VM. */
     readonly noted = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * The rule by which no work is lost between lessons. Each lesson resumes from its own checkpoint. It takes over the running
- * VM only if it has none, or if that VM continues it. The VM is saved before any route, and what could not be saved is
+ * The rule by which no work is lost between lessons. Each lesson resumes from the newest checkpoint of the VM that it was
+ * last in. It takes over the running VM only if it has none, or if that VM continues it. The VM is saved before any route, and what could not be saved is
  * named in a question first.
  */
 import { msg, sentences, list, type Message } from "../../../shared/i18n/message";

@@ -64,13 +64,15 @@ function lessonsFor({ lessons, openPoints }: Pick<OfflineOptions, "lessons" | "o
         },
         async checkpoints(wanted) {
             const points = await (await openPoints()).list();
-            // a lesson may resume from the checkpoint of the one before it, whose VM it took over
-            const notes = wanted.map(lesson => ({ lesson, from: readNote(lesson)?.from }));
+            // a lesson may resume from the checkpoint of another, whose VM it shares
+            const notes = wanted.map(lesson => ({ lesson, note: readNote(lesson) }));
             return points.flatMap(({ id, lesson, image }) =>
-                [{ lesson }, ...notes.filter(({ from }) => from === id)].map(one => ({
-                    lesson: one.lesson,
-                    base: image,
-                })),
+                [{ lesson }, ...notes.filter(({ note }) => [note?.from, note?.takeover?.from].includes(id))].map(
+                    one => ({
+                        lesson: one.lesson,
+                        base: image,
+                    }),
+                ),
             );
         },
     };

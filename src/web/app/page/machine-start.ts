@@ -59,7 +59,7 @@ export async function planMachineStart(
         remote?.createMachine(needs) ??
         opening.createMachine({ ...needs, prepared: preparedFor(opening, presentLesson()) }, from);
     const onServer = visit.continues ? remote?.memory() : undefined;
-    const memory = point?.lesson === lesson.id ? await pageMemoryOf(point, opening.openPoints, tell) : onServer;
+    const memory = point ? await pageMemoryOf(point, opening.openPoints, tell) : onServer;
     const machine = begun?.machine ?? createMachine(needsOf(lesson), point && { point: point.id });
     const start = (): Starting => begun ?? startMachine(machine, point, mustWait ? beforeStart(point) : undefined);
     return { machine, point, memory, start, createMachine, beforeStart };

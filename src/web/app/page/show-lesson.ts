@@ -8,12 +8,14 @@ import { courseOf } from "../../../course/format/lesson-address";
 import { RunningCommands } from "../../../course/runner/running-commands";
 import { openPreview } from "../../../sandbox/preview/open";
 import App from "../../ui/App.svelte";
+import { LONG_SHOWN_MILLISECONDS } from "../../ui/common/notices.svelte";
 import { addressOf, addressOfPage, START_ADDRESS } from "../../ui/routes/address";
 import type { CourseMenu } from "../../ui/workbench-options";
 import { Workbench } from "../../ui/workbench.svelte";
 import { CheckpointList } from "../checkpoints/checkpoint-list";
 import { MachineKeeper } from "../checkpoints/checkpoint-saver";
 import { recalledTerminals } from "../checkpoints/restore-lesson";
+import { OTHER_VM } from "../checkpoints/shared-vm";
 import { goneBases } from "../checkpoints/site-image";
 import { createCourseMenu } from "../courses/course-menu";
 import type { LoadedLesson } from "../courses/lessons";
@@ -94,7 +96,9 @@ export async function showLesson(
             amend: handIns.forCheckpoint,
             onProblem: error => {
                 const { message, advice } = translateError(error);
-                notices.problem(message, advice, { label: t("Checkpoints"), run: () => void workbench.kept?.open() });
+                const action = { label: t("Checkpoints"), run: () => void workbench.kept?.open() };
+                if (error.code === OTHER_VM) notices.say(`${message} ${advice}`, action, LONG_SHOWN_MILLISECONDS);
+                else notices.problem(message, advice, action);
             },
         });
     keeper?.follow(first);

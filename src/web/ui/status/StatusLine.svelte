@@ -216,9 +216,6 @@
         text-decoration: none;
     }
     @media (max-width: 799px) {
-        .kept:not(.unsaved) {
-            display: none;
-        }
         .status {
             gap: 0 12px;
         }

@@ -10,7 +10,7 @@ import { playground } from "../../../../../src/course/format/playground/playgrou
 import { decodeText } from "../../../../../src/shared/bytes/bytes";
 import { addressOf, START_ADDRESS } from "../../../../../src/web/ui/routes/address";
 import { makeLesson, makeStep } from "../../ui/fakes";
-import { FakeBrowser, type FakePage } from "./fake-browser";
+import { FakeBrowser, type FakePage, type FakeVm } from "./fake-browser";
 
 /** DRYDOCK_SEEDS multiplies the routes. */
 const numRuns = 100 * Number(import.meta.env.DRYDOCK_SEEDS ?? 1);
@@ -80,16 +80,22 @@ class Student {
     /** On this page, a lesson may have been left before all was saved. Otherwise a prompt excuses only the open one. */
     #mayBeBehind = false;
     #agrees = true;
+    /** The VM that was last on show outside a drill. */
+    #lastVm: FakeVm | undefined;
+    /** The student has agreed to leave it. */
+    #isWarned = false;
     #count = 0;
 
     constructor() {
         this.browser.onQuestion = ({ text, danger }) => {
+            this.#isWarned ||= this.#agrees;
             if (danger && this.#agrees)
                 for (const one of this.#expected.values()) if (text.includes(`"${one.title}"`)) one.acceptLoss();
             return this.#agrees;
         };
         this.browser.onUnload = isPrompted => {
             if (isPrompted) for (const one of this.#inVm) one.acceptLoss();
+            this.#isWarned ||= isPrompted;
             this.#inVm.clear();
             this.#mayBeBehind = this.browser.isFull;
         };
@@ -135,6 +141,7 @@ class Student {
             // its dialog says that the machine's containers go
             for (const one of this.#inVm) one.acceptLoss();
             this.#inVm.clear();
+            this.#isWarned = true;
             expected.containers.clear();
             expected.saved.clear();
             void page.session.restart();
@@ -150,7 +157,9 @@ class Student {
     /** Compares the lesson on show with what the student expects of it. */
     #look(): void {
         const { page, problems } = this.browser;
-        expect(problems.filter(code => !/^point\.(no-room|behind)$/.test(code))).toEqual([]);
+        expect(problems.filter(code => !/^point\.(no-room|behind|other-machine|not-carried-over)$/.test(code))).toEqual(
+            [],
+        );
         if (!page || page.drill?.outcome.state) return;
         const expected = this.#expectedOf(page);
         if (!this.#mayBeBehind) for (const one of this.#inVm) if (one !== expected) this.#inVm.delete(one);
@@ -162,10 +171,21 @@ class Student {
         const lost = [...expected.containers].filter(name => !containers.has(name));
         expect(lost, `containers that ${expected.title} has lost`).toEqual([]);
         if (page.drill) expect([...expected.made]).toEqual(expect.arrayContaining([...containers]));
+        else this.#compareWithLast(page);
         expected.containers = new Set(containers);
         this.#inVm.add(expected);
         const { kind, at } = page.keeper.state.state;
         if (kind === "resting" && at !== undefined) expected.saved = new Set(containers);
+    }
+
+    /** Containers stay from lesson to lesson, unless the page has said otherwise. */
+    #compareWithLast({ session: { vm } }: FakePage): void {
+        if (vm === this.#lastVm) return;
+        const isTold = this.browser.problems.splice(0).some(code => /other-machine|not-carried-over/.test(code));
+        const gone = [...(this.#lastVm?.containers ?? [])].filter(name => !vm.containers.has(name));
+        if (!isTold && !this.#isWarned) expect(gone, "containers that have gone without a notice").toEqual([]);
+        this.#lastVm = vm;
+        this.#isWarned = false;
     }
 
     #expectedOf({ changes, drill }: FakePage): Expected {
