@@ -50,6 +50,14 @@ test("a save in the editor is in the guest at once", async () => {
     expect((await shell("ls new")).code).not.toBe(0);
 });
 
+test("a file is not lost by a move below a link that leads nowhere", async () => {
+    await shell("ln -s nowhere link");
+    await expect(workspace.rename("app.py", "link/app.py")).rejects.toMatchObject({ code: "workspace.not-written" });
+    await workspace.idle();
+    expect(paths()).toEqual(["app.py", "bin", "bin/run.sh"]);
+    expect(await text("app.py")).toBe("print('hello')\n");
+});
+
 test("a save is not read back, and what a program writes meanwhile is not lost", async () => {
     const { files } = machine.agent;
     const read = files.read.bind(files);

@@ -25,7 +25,7 @@ export const exists = (path: string) =>
 
 export const notAFolder = (file: string, path: string) =>
     new DrydockError(
-        "workspace.not-a-folder",
+        "workspace.exists",
         msg('"{file}" is a file, so "{path}" cannot be inside it.', { file, path }),
         msg("Rename that file, or choose another name."),
     );

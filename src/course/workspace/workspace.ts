@@ -91,13 +91,13 @@ export interface Workspace {
     read(path: string): Promise<Bytes>;
     /**
      * Saves the whole file; creates the folders above it. Rejects with "workspace.bad-path", "workspace.exists" (a
-     * folder), "workspace.not-a-folder" (a file above it), "workspace.not-written". Without `executable` a file keeps its
-     * mode; one that starts with "#!" is always executable.
+     * folder there, or a file above it), "workspace.not-written". Without `executable` a file keeps its mode; one
+     * that starts with "#!" is always executable.
      */
     write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): Promise<void>;
-    /** Rejects with "workspace.exists", "workspace.not-a-folder". */
+    /** Rejects with "workspace.exists". */
     create(path: string, kind: "file" | "folder"): Promise<void>;
-    /** Moves a folder with everything in it. Rejects with "workspace.missing", and as `create` does. */
+    /** Moves a folder with everything in it. Rejects with "workspace.missing", "workspace.exists". */
     rename(from: string, to: string): Promise<void>;
     /** Removes a folder with everything in it, without a copy in the trash. */
     remove(path: string): Promise<void>;

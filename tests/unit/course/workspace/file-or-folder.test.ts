@@ -41,18 +41,21 @@ describe.each([
     ["with a machine", joined],
 ])("%s", (_name, start) => {
     test.each<[string, string, (workspace: Workspace) => Promise<void>]>([
-        ["a new file below a file", "not-a-folder", one => one.create("app/main.py", "file")],
-        ["a new folder far below a file", "not-a-folder", one => one.create("app/a/b", "folder")],
-        ["a save below a file", "not-a-folder", one => one.write("app/main.py", "new")],
-        ["a move below a file", "not-a-folder", one => one.rename("web", "app/web")],
-        ["a move of a file below itself", "not-a-folder", one => one.rename("app", "app/main.py")],
-        ["a save over a folder", "exists", one => one.write("web", "new")],
-        ["a move over a folder", "exists", one => one.rename("app", "web")],
-    ])("%s is refused, and changes nothing", async (_what, code, change) => {
+        ["a new file below a file", '"app" is a file', one => one.create("app/main.py", "file")],
+        ["a new folder far below a file", '"app" is a file', one => one.create("app/a/b", "folder")],
+        ["a save below a file", '"app" is a file', one => one.write("app/main.py", "new")],
+        ["a move below a file", '"app" is a file', one => one.rename("web", "app/web")],
+        ["a move of a file below itself", '"app" is a file', one => one.rename("app", "app/main.py")],
+        ["a save over a folder", "already exists", one => one.write("web", "new")],
+        ["a move over a folder", "already exists", one => one.rename("app", "web")],
+    ])("%s is refused, and changes nothing", async (_what, reason, change) => {
         const files = { app: "text", "web/index.html": "page" };
         const { workspace, stored } = await start(files);
         const before = workspace.files.state;
-        await expect(change(workspace)).rejects.toMatchObject({ code: `workspace.${code}` });
+        await expect(change(workspace)).rejects.toMatchObject({
+            code: "workspace.exists",
+            message: expect.stringContaining(reason) as string,
+        });
         expect([await stored(), workspace.files.state]).toEqual([files, before]);
     });
 
