@@ -1,5 +1,6 @@
 /** What the server tells the pages about a class. Times are by the server's clock unless a comment says otherwise. */
 import * as v from "valibot";
+import { itemResultSchema } from "../../course/project/results";
 import { flagSchema } from "../hand-in/copy-flags";
 import { studentExamSchema } from "./exams/model";
 import { count, lessonId, shortId, studentId, time } from "./fields";
@@ -222,6 +223,10 @@ export const stepResultSchema = v.object({
     unmarked: v.exactOptional(v.literal(true)),
     /** Staff gave its points. */
     isMarked: v.exactOptional(v.literal(true)),
+    /** With those points, it does not count as passed. */
+    isMarkedDown: v.exactOptional(v.literal(true)),
+    /** Of a project's item, once the tests have run. */
+    test: v.exactOptional(v.pick(itemResultSchema, ["status", "title"])),
 });
 export type StepResult = v.InferOutput<typeof stepResultSchema>;
 

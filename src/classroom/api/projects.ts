@@ -55,6 +55,8 @@ export type HandMark = v.InferOutput<typeof handMarkSchema>;
 const reusableSchema = v.object({ id: count, text: v.string(), deduction: v.number() });
 export type ReusableComment = v.InferOutput<typeof reusableSchema>;
 
+const adjustmentSchema = v.object({ points: v.pipe(v.number(), v.minValue(-1e6), v.maxValue(1e6)), note: text });
+
 /** One submission's part in one item. */
 const markingRowSchema = v.object({
     /** Those whom the caller may see. */
@@ -83,6 +85,7 @@ const markingRowSchema = v.object({
     /** null: it is still to be marked. */
     points: v.nullable(v.number()),
     isReleased: v.boolean(),
+    adjustments: v.array(v.object({ student: studentId, ...adjustmentSchema.entries })),
 });
 export type MarkingRow = v.InferOutput<typeof markingRowSchema>;
 
@@ -103,8 +106,6 @@ export type Marking = v.InferOutput<typeof markingSchema>;
 
 export const commitSchema = v.object({ commit: v.string(), author: v.string(), subject: v.string() });
 
-const adjustmentSchema = v.object({ points: v.pipe(v.number(), v.minValue(-1e6), v.maxValue(1e6)), note: text });
-
 const submittedSchema = v.object({
     files: v.array(v.object({ path: v.string(), size: count })),
     /** Why there are no files, or what was left out; sentences. */
@@ -116,10 +117,12 @@ const submittedSchema = v.object({
             at: time,
             /** The new commit of `main`, which staff can choose as the submission; null if the push left `main` alone. */
             head: v.nullable(v.string()),
+            /** As the submission. */
+            daysLate: count,
+            cost,
             commits: v.array(commitSchema),
         }),
     ),
-    adjustments: v.array(v.object({ student: studentId, ...adjustmentSchema.entries })),
 });
 export type Submitted = v.InferOutput<typeof submittedSchema>;
 

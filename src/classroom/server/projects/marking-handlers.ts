@@ -4,7 +4,7 @@ import { sumPoints } from "../../../course/runner/scoring/score";
 import { DrydockError } from "../../../shared/errors";
 import { english } from "../../../shared/i18n/translate";
 import type { MarkingRow, projectRoutes, Submitted } from "../../api/projects";
-import { needsStaff } from "../../grades/marking/assessment";
+import { daysLate, needsStaff } from "../../grades/marking/assessment";
 import { markLesson } from "../../grades/marking/mark";
 import { studentsIn } from "../assignments/pins";
 import { changeStudent, lessonOf, requireStudent } from "../board/targets";
@@ -20,7 +20,7 @@ import { assessedWork } from "./assessed-work";
 import { addComment, changeComment, commentsFor, removeHandMark, setHandMark } from "./data/hand-marks";
 import { pushesOf } from "./data/repositories";
 import { adjustmentOf, settingsOf } from "./data/settings";
-import { laterHeads } from "./data/submissions";
+import { costAt, laterHeads } from "./data/submissions";
 import { keysOf } from "./data/teams";
 
 export type MarkingRoute =
@@ -59,8 +59,9 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
             )!;
             if (own.passedAt === undefined) continue;
             const [mark, submission] = [work.marks.get(step), work.submission];
+            const members = work.team.members.filter(member => isVisible(db, staff, member));
             rows.push({
-                students: work.team.members.filter(member => isVisible(db, staff, member)),
+                students: members,
                 team: work.team.name,
                 submission: submission
                     ? { commit: submission.commit, at: submission.at, daysLate: submission.daysLate }
@@ -76,6 +77,10 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
                 mark: mark ? { ...mark, isOutdated: own.marked === undefined } : null,
                 points: own.unmarked ? null : (own.marked ?? own.points),
                 isReleased: work.isReleased,
+                adjustments: members.flatMap(member => {
+                    const adjustment = adjustmentOf(db, { student: member, lesson: id });
+                    return adjustment ? { student: member, ...adjustment } : [];
+                }),
             });
         }
         return { rows, comments: commentsFor(db, id, step), settings: settingsOf(db, id) };
@@ -83,7 +88,7 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
 
     async "board/submitted"(key, { room, staff }) {
         const { db } = room;
-        const { submission, team, run } = assessedWork(
+        const { submission, team, terms, run } = assessedWork(
             db,
             requireStudent(room, key.student).id,
             markedLesson(room, key.lesson),
@@ -93,7 +98,6 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
                 files: listFiles(db, key).filter(({ path }) => isSubmitted(path)),
                 notes: [],
                 pushes: [],
-                adjustments: [],
             };
         const found = await room.repositories.filesOf(submission).then(
             ({ files, links }): Pick<Submitted, "files" | "notes"> => ({
@@ -110,18 +114,15 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
                 return { files: [], notes: [thrown.message] };
             },
         );
-        const sees = (student: number | null): boolean => isVisible(db, staff, student);
         return {
             files: found.files,
             notes: [...found.notes, ...(run?.notes ?? [])],
             pushes: pushesOf(db, submission.repository).map(push => ({
                 ...push,
-                student: sees(push.student) ? push.student : null,
+                student: isVisible(db, staff, push.student) ? push.student : null,
+                daysLate: daysLate(push.at, terms.due),
+                cost: costAt(db, team, push.at),
             })),
-            adjustments: keysOf(team).flatMap(member => {
-                const adjustment = sees(member.student) && adjustmentOf(db, member);
-                return adjustment ? { student: member.student, ...adjustment } : [];
-            }),
         };
     },
 

@@ -5,7 +5,7 @@ import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import { allStudents, type Student } from "../data/students";
 import { lessonWords } from "./lesson-words";
-import { commonFailures, commonWrongAnswers } from "./mistakes";
+import { commonFailures, commonWrongAnswers, failedTests } from "./mistakes";
 import { hasFinished, workOf, type StudentWork } from "./student-work";
 import { variantStatistics } from "./variants";
 
@@ -50,18 +50,20 @@ export async function lessonStatistics(
         const questions = written?.steps.find(step => step.id === id)?.questions ?? [];
         return {
             id,
-            title,
+            title: work.find(({ test }) => test?.title)?.test?.title ?? title,
             reached: work.filter(({ isReached }) => isReached).length,
             passed: passed.length,
             time: timesOf(passed.map(({ milliseconds }) => milliseconds)),
             usedHints: work.filter(({ help }) => help.hints > 0).length,
             hints: sum(work.map(({ help }) => help.hints)),
             sawSolution: work.filter(({ help }) => help.solutionsShown > 0).length,
-            failures: commonFailures(
-                questions,
-                work.map(({ failures }) => failures),
-                withoutNames,
-            ),
+            failures: lesson.project
+                ? failedTests(work.map(({ test }) => test))
+                : commonFailures(
+                      questions,
+                      work.map(({ failures }) => failures),
+                      withoutNames,
+                  ),
             wrongAnswers: commonWrongAnswers(
                 questions,
                 work.map(({ wrong }) => wrong),

@@ -2,6 +2,7 @@
 import { answer } from "../../../course/checks/kinds/answer/answer";
 import { checkKinds } from "../../../course/checks/registry";
 import type { Question } from "../../../course/format/lesson";
+import type { ItemResult } from "../../../course/project/results";
 import { answerText, normalised } from "../../../shared/domain/choice-ids";
 import { splitChoices } from "../../../shared/domain/several-choices";
 import { inEnglish } from "../../../shared/i18n/translate";
@@ -55,6 +56,20 @@ export const commonFailures = (
                 presses: items.length,
             };
         });
+
+const TEST_FAILURES = {
+    failed: "The test failed.",
+    "not-run": "The test did not run, because an item that it needs failed.",
+};
+
+/** Without each run's own reason, which can quote a student's files or give a hidden test away. */
+export const failedTests = (tests: readonly (ItemResult | undefined)[]): StepStatistics["failures"] =>
+    Object.entries(TEST_FAILURES).flatMap(([status, reason]) => {
+        const students = tests.filter(test => test?.status === status).length;
+        return students > 0
+            ? { describes: "its test passes", code: `test.${status}`, reason, students, presses: 0 }
+            : [];
+    });
 
 export function commonWrongAnswers(
     questions: readonly Question[],

@@ -23,7 +23,7 @@ const stepFigures = (step: StepStatistics): Figure[] => [
     ["students who saw the solution", step.sawSolution],
     ...step.failures.flatMap(({ describes, code, students, presses }): Figure[] => [
         ["students who failed a check", students, `${describes} (${code})`],
-        ["failed presses of Check", presses, `${describes} (${code})`],
+        ...(presses > 0 ? [["failed presses of Check", presses, `${describes} (${code})`] satisfies Figure] : []),
     ]),
     ...step.wrongAnswers.map(({ question, answer, students }): Figure => [
         "students who gave a wrong answer",

@@ -1,6 +1,8 @@
 /** What the statistics take from one student's work in a lesson. */
+import type { ItemResult } from "../../../course/project/results";
 import { hadHelp, type HelpUsed } from "../../../course/runner/scoring/help";
-import { countedIn, countsAsPassed, markLesson } from "../../grades/marking/mark";
+import { countedIn, markLesson } from "../../grades/marking/mark";
+import { isPassedAsMarked, testsOf } from "../board/results";
 import type { CatalogLesson } from "../catalog";
 import type { ClassDatabase } from "../data/database";
 import { lessonsOf } from "../data/progress";
@@ -16,6 +18,8 @@ export interface StepWork {
     milliseconds: number;
     help: HelpUsed;
     failures: StepFailure[];
+    /** Of a project's item, once the tests have run. */
+    test?: ItemResult | undefined;
     /** By question id. */
     wrong: Record<string, string[]>;
 }
@@ -38,17 +42,23 @@ export function workOf(db: ClassDatabase, { id, seed }: Student, lesson: Catalog
     const marks = markLesson(lesson, evidence, { late: "count" }).steps;
     const { help } = countedIn(lesson, evidence).progress;
     const failed = allFailures(db, key);
+    const tests = new Map(Object.entries(testsOf(db, id, lesson)));
     const steps = marks.map((mark, index): StepWork => {
         const failures = failed.filter(({ step }) => step === mark.id);
-        const isPassed = countsAsPassed(mark);
+        const isPassed = isPassedAsMarked(mark);
         const isTouched =
             times.has(mark.id) || mark.passedAt !== undefined || failures.length > 0 || hadHelp(mark.help);
+        // a submission reaches all of a project's items at once
+        const isReached = lesson.project
+            ? mark.passedAt !== undefined
+            : isTouched || index === 0 || marks[index - 1]!.passedAt !== undefined;
         return {
-            isReached: isPassed || isTouched || index === 0 || marks[index - 1]!.passedAt !== undefined,
+            isReached: isPassed || isReached,
             isPassed,
             milliseconds: times.get(mark.id) ?? 0,
             help: mark.help,
             failures,
+            test: tests.get(mark.id),
             wrong: help?.[mark.id]?.wrong ?? {},
         };
     });

@@ -9,6 +9,7 @@ import { anonymous } from "./model/anonymous";
 import { arrange, type Filter, type Order } from "./model/arrange";
 import { columnsOf, type GridColumn } from "./model/columns";
 import { gridOf, type Grid, type Row } from "./model/grid";
+import { withItemTitles } from "./model/items";
 import type { BoardClient, Connection, LiveBoard, LiveState } from "./model/live-board";
 import { withDistinctNames } from "./model/namesakes";
 import { inSection, sectionsOf } from "./model/sections";
@@ -54,7 +55,10 @@ export class BoardView {
 
     /** In projector mode it has no names. */
     readonly board: Board | undefined = $derived(
-        this.#source && (this.#projector ? anonymous(this.#source, this.lessonWords) : withDistinctNames(this.#source)),
+        this.#source &&
+            (this.#projector
+                ? anonymous(this.#source, this.lessonWords)
+                : withItemTitles(withDistinctNames(this.#source))),
     );
     readonly sections: string[] = $derived(sectionsOf(this.board?.students ?? []));
     /** With only the chosen section's students. */

@@ -72,7 +72,10 @@ export function addPush(db: ClassDatabase, repository: number, { student, at, he
     db.run(sql, repository, student, at, head, request.byteLength + listed.length, listed, request);
 }
 
-export const pushesOf = (db: ClassDatabase, repository: number): Submitted["pushes"] =>
+export const pushesOf = (
+    db: ClassDatabase,
+    repository: number,
+): Omit<Submitted["pushes"][number], "daysLate" | "cost">[] =>
     db
         .all<{ student: number | null; at: number; head: string | null; commits: string }>(
             "SELECT student, at, head, commits FROM pushes WHERE repository = ? ORDER BY id",

@@ -3,7 +3,7 @@
     import { untrack } from "svelte";
     import type { Board } from "../../../../classroom/api/feed";
     import { LIMITS } from "../../../../classroom/api/limits";
-    import type { Submitted } from "../../../../classroom/api/projects";
+    import type { MarkingRow, Submitted } from "../../../../classroom/api/projects";
     import { staffRemote } from "../../../../shared/domain/class-git";
     import { english } from "../../../../shared/i18n/translate";
     import { dateWords } from "../../class/words";
@@ -17,7 +17,14 @@
         lesson,
         students,
         submitted,
-    }: { board: Board; lesson: string; students: number[]; submitted: Submitted } = $props();
+        adjustments,
+    }: {
+        board: Board;
+        lesson: string;
+        students: number[];
+        submitted: Submitted;
+        adjustments: MarkingRow["adjustments"];
+    } = $props();
     const view = getBoardView();
     const saving = new Submission();
     const drafts = $state(
@@ -25,7 +32,7 @@
             students.map(student => ({
                 points: null as number | null,
                 note: "",
-                ...submitted.adjustments.find(one => one.student === student),
+                ...adjustments.find(one => one.student === student),
                 student,
             })),
         ),

@@ -81,6 +81,7 @@
                         {board}
                         lesson={work.lesson}
                         students={row.students}
+                        adjustments={row.adjustments}
                         {submitted}
                     />{/if}
             </Tabs>

@@ -11,6 +11,7 @@ import {
 import { sumPoints } from "../../../../course/runner/scoring/score";
 import { overrideWords } from "../../class/words";
 import { helpWords } from "../../common/score-words";
+import { itemState } from "./items";
 import { hasUnverified } from "./unverified";
 import { copyWords, latenessWords, minutes, unverifiedWords, verdictWords } from "./words";
 
@@ -69,29 +70,15 @@ function timeAt({ presence: { online, place } }: BoardStudent, lesson: string, s
 
 export function stepCell(
     student: BoardStudent,
-    lesson: string,
+    lesson: BoardLesson,
     id: string,
     result: Result | undefined,
     now: number,
 ): Cell {
     const step = result?.steps[id];
-    if (step?.unmarked || (step?.isMarked && !step.override && !step.copy)) {
-        const [status, words] = step.unmarked
-            ? (["held", "not marked yet"] as const)
-            : ([
-                  "passed",
-                  `marked by hand: ${english("{count} {count, plural, one {point} other {points}}", { count: step.earned })}`,
-              ] as const);
-        return {
-            status,
-            isUnverified: false,
-            text: step.unmarked ? "to mark" : String(step.earned),
-            help: 0,
-            words,
-            rank: RANKS[status],
-        };
-    }
-    const time = timeAt(student, lesson, id, now);
+    const item = itemState(step, lesson.project === true);
+    if (item) return { ...item, isUnverified: false, help: 0, rank: RANKS[item.status] };
+    const time = timeAt(student, lesson.id, id, now);
     const isOpen = !hasPassed(step);
     const copy = step?.override ? undefined : step?.copy;
     const isRefused =
@@ -112,7 +99,13 @@ export function stepCell(
         failed ? `${failed}×` : spent,
     ];
     const words = [
-        status === "open" ? (step ? "not passed" : "not started") : !isRefused && status !== "held" && status,
+        status === "open"
+            ? step
+                ? "not passed"
+                : lesson.project
+                  ? "not submitted"
+                  : "not started"
+            : !isRefused && status !== "held" && status,
         copy && copyWords[copy].long,
         step?.override && `overridden as ${overrideWords(step.override)}`,
         lateness,
@@ -133,7 +126,7 @@ export function stepCell(
 }
 
 function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result | undefined, now: number): Cell {
-    const cells = lesson.steps.map(({ id }) => stepCell(student, lesson.id, id, result, now));
+    const cells = lesson.steps.map(({ id }) => stepCell(student, lesson, id, result, now));
     const passed = cells.filter(({ status }) => status === "passed").length;
     const pressing = (["held", "stuck", "failed", "working"] as const).find(one =>
         cells.some(({ status }) => status === one),
@@ -143,7 +136,9 @@ function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result |
     const refused = Object.values(result?.steps ?? {}).find(
         ({ copy, override }) => !override && (copy === "refused" || copy === "other-variant"),
     )?.copy;
-    const refusal = refused ? copyWords[refused].long : verdictWords.failed;
+    const isRefuted =
+        !lesson.project && Object.values(result?.steps ?? {}).some(({ verdict }) => verdict?.status === "failed");
+    const refusal = refused ? copyWords[refused].long : isRefuted && verdictWords.failed;
     const unverified = hasUnverified(result) && verdictWords["not-verified"];
     const isUnmarked = Object.values(result?.steps ?? {}).some(({ unmarked }) => unmarked);
     const remarks = status === "held" ? ["held"] : [unverified, lateness && "late"];
@@ -156,7 +151,9 @@ function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result |
             : status === "failed"
               ? refusal
               : status !== "open" && status,
-        `${passed} of ${english("{count} {count, plural, one {step} other {steps}}", { count: cells.length })}`,
+        lesson.project
+            ? `${passed} of ${english("{count} {count, plural, one {item} other {items}}", { count: cells.length })} passed`
+            : `${passed} of ${english("{count} {count, plural, one {step} other {steps}}", { count: cells.length })}`,
         unverified,
         lateness,
         help && `help used ${english("{count} {count, plural, one {time} other {times}}", { count: help })}`,
@@ -196,7 +193,7 @@ export function gridOf(board: Board, lesson: BoardLesson | undefined, now: numbe
         return {
             student,
             cells: lesson
-                ? lesson.steps.map(({ id }) => stepCell(student, lesson.id, id, own.get(lesson.id), now))
+                ? lesson.steps.map(({ id }) => stepCell(student, lesson, id, own.get(lesson.id), now))
                 : lessons.map(one => lessonCell(student, one, own.get(one.id), now)),
             earned: sumPoints([...own.values()].map(({ earned }) => earned)),
             possible,

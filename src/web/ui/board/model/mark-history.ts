@@ -1,17 +1,24 @@
 /** How a mark came about, in words. */
 import { english } from "../../../../shared/i18n/translate";
 import type { SentScore } from "../../../../classroom/api/lti";
-import type { MarkChange, MarkHistory } from "../../../../classroom/api/marks";
+import type { MarkEvent, MarkHistory } from "../../../../classroom/api/marks";
 import type { BoardLesson, Result, StepResult } from "../../../../classroom/api/model";
 import { sumPoints } from "../../../../course/runner/scoring/score";
 import { dateWords, overrideWords } from "../../class/words";
 import { helpWords, pointsWords } from "../../common/score-words";
+import { itemState } from "./items";
 import { copyWords, latenessWords, unverifiedWords, verdictWords } from "./words";
 
 /** What leads from a step's points to those earned. `reported`: its points after the cost of help. */
-export function stepReasons(possible: number, reported: number, step: StepResult | undefined): string {
-    if (step?.unmarked) return "Not marked yet";
-    if (step?.isMarked && !step.override && !step.copy) return "Marked by hand";
+export function stepReasons(
+    possible: number,
+    reported: number,
+    step: StepResult | undefined,
+    isProject = false,
+): string {
+    const item = itemState(step, isProject);
+    if (item) return item.words[0]!.toUpperCase() + item.words.slice(1);
+    if (isProject) return "Not submitted";
     const help = step && helpWords(step.help);
     const cost = step?.pass ? sumPoints([possible, -reported]) : 0;
     const verdict = step?.verdict ? verdictWords[step.verdict.status] : "self-reported";
@@ -37,7 +44,11 @@ export interface TimelineEntry {
     detail: string;
 }
 
-function describe(change: MarkChange, by: string, titleOf: (step: string) => string): Omit<TimelineEntry, "at"> {
+const titleIn = ({ steps }: BoardLesson, id: string): string => `"${steps.find(step => step.id === id)?.title ?? id}"`;
+
+function describe({ change, by: name }: MarkEvent, lesson: BoardLesson): Omit<TimelineEntry, "at"> {
+    const by = name ?? (change.kind === "submission" ? "A member of the team" : "An instructor");
+    const titleOf = (id: string): string => titleIn(lesson, id);
     switch (change.kind) {
         case "override": {
             const { step, override } = change;
@@ -81,7 +92,7 @@ function describe(change: MarkChange, by: string, titleOf: (step: string) => str
         case "release":
             return { text: `${by} ${change.released ? "released the mark" : "withdrew the release"}.`, detail: "" };
         case "verify-again":
-            return { text: `${by} asked for a new replay.`, detail: "" };
+            return { text: `${by} asked for a new ${lesson.project ? "run of the tests" : "replay"}.`, detail: "" };
         case "acceptance": {
             const done = change.accepted ? "accepted" : "withdrew the acceptance of";
             return { text: `${by} ${done} the unverified steps.`, detail: "" };
@@ -104,20 +115,21 @@ const SENT_WORDS: Record<SentScore["state"], string> = {
 
 /** Oldest first, by the server's clock. */
 export function timelineOf(lesson: BoardLesson, result: Result | undefined, history: MarkHistory): TimelineEntry[] {
-    const titleOf = (id: string): string => `"${lesson.steps.find(step => step.id === id)?.title ?? id}"`;
     const passes = Object.entries(result?.steps ?? {}).flatMap(([id, { pass }]) => {
-        if (!pass) return [];
+        // nobody reports a project's items: its history has the submissions
+        if (!pass || lesson.project) return [];
+        const title = titleIn(lesson, id);
         const first = {
             at: (pass.first ?? pass).receivedAt,
-            text: `${titleOf(id)} was reported as passed.`,
+            text: `${title} was ${lesson.steps.find(step => step.id === id)?.manual ? "handed in" : "reported as passed"}.`,
             detail: "",
         };
-        const text = `The verified work on ${titleOf(id)} arrived. Lateness is judged by this time.`;
+        const text = `The verified work on ${title} arrived. Lateness is judged by this time.`;
         return pass.first ? [first, { at: pass.receivedAt, text, detail: "" }] : first;
     });
     return [
         ...passes,
-        ...history.events.map(({ at, by, change }) => ({ at, ...describe(change, by ?? "An instructor", titleOf) })),
+        ...history.events.map(event => ({ at: event.at, ...describe(event, lesson) })),
         ...history.sent.map(({ at, state, earned, possible, link, reason }) => ({
             at,
             text: `${SENT_WORDS[state]} ${pointsWords(earned, possible)} for "${link}".`,

@@ -4,26 +4,28 @@
     import Sentence from "../../lesson/Sentence.svelte";
     import Bar from "./Bar.svelte";
 
-    let { statistics }: { statistics: LessonStatistics } = $props();
+    let { statistics, isProject }: { statistics: LessonStatistics; isProject: boolean } = $props();
     const steps = $derived(statistics.steps.filter(step => step.failures.length + step.wrongAnswers.length > 0));
 </script>
 
-<h3>Commonest failed checks and wrong answers</h3>
+<h3>{isProject ? "Failed tests" : "Commonest failed checks and wrong answers"}</h3>
 {#each steps as step (step.id)}
     <h4>{step.title}</h4>
     <ul>
         {#each step.failures as { describes, reason, students, presses }, index (index)}
             <li>
-                <span class="typed"
-                    >Not met: <Sentence text={describes} /><br /><span class="form-note"
-                        ><Sentence text={reason} /></span
-                    ></span
-                >
+                {#if isProject}<span>{reason}</span>{:else}<span class="typed"
+                        >Not met: <Sentence text={describes} /><br /><span class="form-note"
+                            ><Sentence text={reason} /></span
+                        ></span
+                    >{/if}
                 <span
-                    >{english("{count} {count, plural, one {student} other {students}}", { count: students })}, {english(
-                        "{count} {count, plural, one {time} other {times}}",
-                        { count: presses },
-                    )}<Bar value={students} max={step.reached} /></span
+                    >{english("{count} {count, plural, one {student} other {students}}", { count: students })}{isProject
+                        ? ""
+                        : english(", {count} {count, plural, one {time} other {times}}", { count: presses })}<Bar
+                        value={students}
+                        max={step.reached}
+                    /></span
                 >
             </li>
         {/each}

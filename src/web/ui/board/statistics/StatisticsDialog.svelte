@@ -2,7 +2,7 @@
     import { untrack } from "svelte";
     import { english } from "../../../../shared/i18n/translate";
     import type { Board } from "../../../../classroom/api/feed";
-    import { STATISTICS_RULES } from "../../../../classroom/api/statistics";
+    import { STATISTICS_RULES, type LessonStatistics } from "../../../../classroom/api/statistics";
     import { saveBlob } from "../../common/save-file";
     import Modal from "../../forms/Modal.svelte";
     import Problem from "../../forms/Problem.svelte";
@@ -11,6 +11,7 @@
     import { getBoardView } from "../board-view.svelte";
     import LessonSelect from "../LessonSelect.svelte";
     import { activeLessons } from "../model/grid";
+    import ItemChart from "./ItemChart.svelte";
     import Mistakes from "./Mistakes.svelte";
     import PracticeStatistics from "./PracticeStatistics.svelte";
     import StepChart from "./StepChart.svelte";
@@ -27,7 +28,16 @@
     let lesson = $state(untrack(() => (view.lesson ?? activeLessons(board)[0] ?? board.lessons[0]!).id));
     let section = $state(view.section);
     const request = $derived({ lesson, section: section || undefined });
-    const loading = $derived(view.client.call("board/statistics", request));
+    const loading = $derived(view.client.call("board/statistics", request).then(withBoardTitles));
+    const isProject = $derived(board.lessons.find(({ id }) => id === lesson)?.project === true);
+
+    /** A projector's board lacks the titles of hidden items. */
+    function withBoardTitles(statistics: LessonStatistics): LessonStatistics {
+        const titles = new Map(
+            board.lessons.find(({ id }) => id === lesson)?.steps.map(({ id, title }) => [id, title]),
+        );
+        return { ...statistics, steps: statistics.steps.map(step => ({ ...step, title: titles.get(step.id) ?? "" })) };
+    }
 
     async function download(): Promise<void> {
         const { name, content } = await view.client.download("board/statistics-csv", request);
@@ -68,14 +78,14 @@
                             Of {english("{count} {count, plural, one {student} other {students}}", {
                                 count: statistics.students,
                             })}, {statistics.began} began and {statistics.finished}
-                            finished.
+                            {isProject ? "passed every item" : "finished"}.
                             {#if statistics.began < STATISTICS_RULES.fewestStudents}<b
-                                    >That is too few to tell where the lesson fails.</b
+                                    >That is too few to tell where the {isProject ? "project" : "lesson"} fails.</b
                                 >{/if}
                         </p>
                         {#if statistics.began > 0}
-                            <StepChart {statistics} />
-                            <Mistakes {statistics} />
+                            {#if isProject}<ItemChart {statistics} />{:else}<StepChart {statistics} />{/if}
+                            <Mistakes {statistics} {isProject} />
                             {#if statistics.variants.length > 0}<Variants {statistics} />{/if}
                         {/if}
                     {:catch error}<Problem text="{error.message} {error.advice}" />{/await}

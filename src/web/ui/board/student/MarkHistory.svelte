@@ -35,20 +35,28 @@
     <Problem text={loading.problem} />
     {#if history}
         <table class="full-table">
-            <thead><tr><th scope="col">Step</th><th scope="col">Points</th><th scope="col">Why</th></tr></thead>
+            <thead
+                ><tr
+                    ><th scope="col">{lesson.project ? "Item" : "Step"}</th><th scope="col">Points</th><th scope="col"
+                        >Why</th
+                    ></tr
+                ></thead
+            >
             <tbody>
                 {#each lesson.steps as { id, title, points } (id)}
                     {@const step = result?.steps[id]}
                     <tr>
                         <th scope="row">{title}</th>
                         <td class="points">{step?.earned ?? 0} of {points}</td>
-                        <td>{stepReasons(points, history.reported[id] ?? 0, step)}</td>
+                        <td>{stepReasons(points, history.reported[id] ?? 0, step, lesson.project)}</td>
                     </tr>
                 {/each}
             </tbody>
         </table>
         <p class="form-note">
-            {#if history.due === null}This lesson has no due date.
+            {#if history.due === null}This {lesson.project ? "project" : "lesson"} has no due date.
+            {:else if lesson.project}Due {dateWords(history.due)}. The late percentage and any adjustment apply to the
+                sum of these points.
             {:else}Due {dateWords(history.due)} for this student. Late steps count here; an export or the LMS's settings can
                 drop them.{/if}
         </p>

@@ -20,7 +20,7 @@
     let { student, lesson, step, result, isFirst }: Props = $props();
     const view = getBoardView();
     const own = $derived(result?.steps[step.id]);
-    const cell = $derived(stepCell(student, lesson.id, step.id, result, view.now));
+    const cell = $derived(stepCell(student, lesson, step.id, result, view.now));
     let isEditing = $state(false);
     let button = $state<HTMLElement>();
 
@@ -49,7 +49,9 @@
         {/if}
     </div>
     <p class="typed form-note"><Sentence text={cell.words} /></p>
-    {#if own?.pass}
+    {#if own?.pass && lesson.project}<p class="form-note">Pushed {dateWords(own.pass.receivedAt)}</p>
+    {:else if own?.pass && step.manual}<p class="form-note">Handed in {dateWords(own.pass.receivedAt)}</p>
+    {:else if own?.pass}
         <p class="form-note">
             Passed {dateWords(own.pass.at)} by the student's clock, received {dateWords(own.pass.receivedAt)}
             {#if own.pass.first}(the verified work; the first pass arrived {dateWords(own.pass.first.receivedAt)}){/if}

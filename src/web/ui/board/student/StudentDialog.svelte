@@ -29,14 +29,6 @@
     let { board, student, firstLesson, firstStep, onclose }: Props = $props();
     const view = getBoardView();
     const { online, place } = $derived(student.presence);
-    const tabs = [
-        ["steps", "Steps"],
-        ["mark", "Mark"],
-        ["transcript", "Transcript"],
-        ["files", "Files"],
-        ["account", "Account"],
-    ] as const;
-    let tab = $state<(typeof tabs)[number][0]>("steps");
     let lessonId = $state(
         untrack(() =>
             [firstLesson, place?.lesson, activeLessons(board)[0]?.id].find(id =>
@@ -46,6 +38,14 @@
     );
     const lesson = $derived(board.lessons.find(({ id }) => id === lessonId) ?? board.lessons[0]!);
     const result = $derived(board.results.find(one => one.student === student.id && one.lesson === lesson.id));
+    const tabs = $derived([
+        ["steps", lesson.project ? "Items" : "Steps"],
+        ["mark", "Mark"],
+        ["transcript", "Transcript"],
+        ["files", "Files"],
+        ["account", "Account"],
+    ] as const);
+    let tab = $state<(typeof tabs)[number][0]>("steps");
 </script>
 
 <Modal title={student.name} wide {onclose}>
