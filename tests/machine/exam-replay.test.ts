@@ -13,7 +13,7 @@ import { courseFolder } from "../unit/classroom/server/exams/exam-class";
 
 test("an exam is replayed with the checks that the server read at its start", async () => {
     const folder = courseFolder(midtermFiles);
-    const verifier = verifierFor({ course: [folder] }, undefined)!(await separateExams([folder]))!;
+    const verifier = verifierFor({}, undefined)!(await separateExams([folder]))!;
     const checks = "01-tasks/01-first/checks.yaml";
     writeFileSync(join(folder, checks), midtermFiles[checks]!.replaceAll("grep -qx {{fish}} fish.txt", "exit 1"));
 

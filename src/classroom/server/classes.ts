@@ -13,6 +13,7 @@ import { randomToken } from "../api/codes";
 import { LIMITS } from "../api/limits";
 import { followCourses, loadOutline } from "./assignments/pins";
 import { Classroom, type ClassroomParts, type ClassServer } from "./classroom";
+import { setCountsUnverified } from "./data/counted-passes";
 import { ClassDatabase } from "./data/database";
 import { DATABASE_NAME, syncFolder } from "./data/database-file";
 import { ensureClass } from "./data/settings";
@@ -28,6 +29,7 @@ import { VerificationQueue, type Verifier } from "./verification/queue";
 export interface ServerParts extends Omit<ClassroomParts, "classes" | "db" | "roster" | "sandboxes"> {
     service: SandboxService | undefined;
     verifier: Verifier | undefined;
+    countsUnverified: boolean;
     /** The folder for daily backups. */
     backups: string | undefined;
 }
@@ -57,6 +59,7 @@ export class Classes implements ClassServer {
 
     /** Opens the further classes. Rejects as `ClassDatabase.openDeferred` does. */
     async load(): Promise<void> {
+        await this.main.db.write(() => setCountsUnverified(this.main.db, this.parts.countsUnverified));
         const folders = (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
             .map(name => join(this.#folder, name))
             .filter(folder => existsSync(join(folder, DATABASE_NAME)));
@@ -148,7 +151,10 @@ export class Classes implements ClassServer {
 
     async #open(db: ClassDatabase, title: string): Promise<Classroom> {
         try {
-            await db.write(() => ensureClass(db, title, { id: basename(db.folder), isOpen: false }));
+            await db.write(() => {
+                ensureClass(db, title, { id: basename(db.folder), isOpen: false });
+                setCountsUnverified(db, this.parts.countsUnverified);
+            });
             return this.#add(db);
         } catch (thrown) {
             await db.close();

@@ -11,6 +11,7 @@ import type { CopyFlag } from "../hand-in/copy-flags";
 import type { CatalogLesson } from "./catalog";
 import { acceptedPasses } from "./data/accepted-passes";
 import { decisionsOf } from "./data/copy-decisions";
+import { countedPasses, countsUnverified } from "./data/counted-passes";
 import type { ClassDatabase } from "./data/database";
 import { dueOf } from "./data/due-dates";
 import { outagesOf } from "./data/outages";
@@ -68,7 +69,6 @@ export function evidenceOf(
     const student = graded && studentById(db, id);
     const flags = student ? flagsOf(db, student, lesson, passes) : [];
     const overrides = overridesOf(db, id).filter(one => one.lesson === lesson.id);
-    const isExam = isExamLesson(lesson.id);
     return {
         ...passes,
         outages: outagesFor(db, passes),
@@ -76,9 +76,11 @@ export function evidenceOf(
         overrides: Object.fromEntries(overrides.map(({ step, lesson: _, ...override }) => [step, override])),
         flags,
         decisions: graded || lesson.project ? decisionsOf(db, key, lesson.version) : {},
-        isExam,
-        accepted: isExam ? acceptedPasses(db, key) : [],
-        counted: Object.keys(passes.received),
+        isExam: isExamLesson(lesson.id),
+        accepted: lesson.challenge ? acceptedPasses(db, key) : [],
+        ...(lesson.challenge && {
+            counted: countsUnverified(db) ? Object.keys(passes.received) : countedPasses(db, key),
+        }),
         ...(assessed && { assessment: assessed.assessment }),
         ...(assessed && lesson.project && projectEvidence(db, lesson, assessed)),
     };

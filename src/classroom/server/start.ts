@@ -48,6 +48,8 @@ export interface ClassOptions {
     sandboxes?: SandboxService | undefined;
     /** Replays challenges as their results arrive. */
     verifier?: Verifier | undefined;
+    /** Challenges outside exams count as reported, instead of being held until they are verified. */
+    countsUnverified?: boolean | undefined;
     /** The folder for backups. Without it there are no daily ones, and others go into the data folder. */
     backups?: string | undefined;
     log?: Log | undefined;
@@ -96,7 +98,7 @@ function refuseServed(data: string, flag: string, { dist, image, site }: ServerO
 /** Rejects as `ClassDatabase.openDeferred`, `Catalog.refresh`, `readRoster` and `startServer` do. */
 export async function startClass(options: ClassOptions): Promise<RunningClass> {
     const { tell, sandboxes: service, addresses: named = [], now = Date.now } = options;
-    const { verifier, backups, log = () => undefined } = options;
+    const { verifier, countsUnverified = false, backups, log = () => undefined } = options;
     refuseServed(options.data, "--data", options.server);
     if (backups !== undefined) refuseServed(backups, "--backups", options.server);
     const catalog = new Catalog(publishedLessons(options.server), options.exams);
@@ -118,7 +120,17 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         let url = undefined as string | undefined;
         const addresses = () =>
             named.length > 0 || url === undefined ? [...named] : studentAddresses(url, host, options.server.tls?.cert);
-        const classes = new Classes(db, { catalog, service, verifier, backups, addresses, now, tell, log });
+        const classes = new Classes(db, {
+            catalog,
+            service,
+            verifier,
+            countsUnverified,
+            backups,
+            addresses,
+            now,
+            tell,
+            log,
+        });
         opened = classes;
         await classes.load();
         for (const room of classes.all()) {

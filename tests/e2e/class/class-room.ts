@@ -91,6 +91,7 @@ export class ClassRoom {
             data: join(this.#folder, "data"),
             title: "Docker 101",
             roster,
+            countsUnverified: true,
             tell: () => undefined,
             server: {
                 host: "127.0.0.1",

@@ -19,7 +19,9 @@ describe.each(releasesWith("class"))("a class of %s", release => {
         const expected = JSON.parse(readFileSync(fixture(release, "class/expected.json"), "utf8")) as Expected;
         const data = unpackClass(release, state, temporaryFolder());
         // the second start reads what the migrations wrote
-        const room = await (await openClass({ data })).restart({ addresses: ["http://lab.test/"] });
+        const room = await (
+            await openClass({ data, countsUnverified: false })
+        ).restart({ addresses: ["http://lab.test/"] });
 
         expect(await room.snapshot()).toMatchObject(expected.board);
         const { content } = await clientOf(room, expected.secret).download("board/gradebook", {});

@@ -62,8 +62,9 @@ function pointEffects({ db }: Classroom, pinned: CatalogLesson, current: Catalog
     const pointsIn = (lesson: CatalogLesson, student: number): number => {
         const evidence = evidenceOf(db, student, lesson);
         const decisions = { ...evidence.decisions, ...carriedDecisions(db, student, pinned, lesson) };
-        // as if a held exam were accepted, since a held mark has no points to compare
-        return markLesson(lesson, { ...evidence, decisions, isExam: false }, { late: "count" }).points;
+        // as if unverified passes were accepted, since a held mark has no points to compare
+        const accepted = Object.keys(evidence.received);
+        return markLesson(lesson, { ...evidence, decisions, accepted }, { late: "count" }).points;
     };
     const students = studentsIn(db, pinned.id);
     const changes = students.map(student => (current ? pointsIn(current, student) : 0) - pointsIn(pinned, student));

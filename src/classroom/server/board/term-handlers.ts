@@ -148,8 +148,12 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
     async "board/verify-again"({ lesson, student }, { room, staff }) {
         const { verification } = room.classes;
         const isProject = room.catalog.lesson(lesson)?.project === true;
-        if (!verification || !(isProject || verification.covers(lesson)))
-            throw refusal("class.bad-request", "This server does not verify this lesson.", "Start it with --verify.");
+        if (!verification)
+            throw refusal(
+                "class.bad-request",
+                "This server replays nothing.",
+                "Start it without --no-verify, and not from a portable folder.",
+            );
         if (!isProject && !lessonOf(room, lesson).challenge)
             throw refusal("class.bad-request", "Only a challenge can be verified.", "Choose another lesson.");
         const students = student === undefined ? allStudents(room.db) : [requireStudent(room, student)];

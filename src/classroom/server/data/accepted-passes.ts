@@ -1,4 +1,4 @@
-/** An exam's passes that an instructor counts without verification. Changes run inside `ClassDatabase.write`. */
+/** A challenge's passes that an instructor counts without verification. Changes run inside `ClassDatabase.write`. */
 import type { ClassDatabase } from "./database";
 import { addMarkEvent } from "./mark-events";
 import type { WorkKey } from "./progress";
@@ -11,15 +11,20 @@ export function acceptedPasses(db: ClassDatabase, { student, lesson }: WorkKey):
     return JSON.parse(row?.accepted ?? "[]") as string[];
 }
 
-/** Accepts the passes that have arrived so far, or withdraws that. Returns whether anything changed. */
+/**
+ * Accepts the passes that have arrived so far, or withdraws that, also from those that an earlier release has counted.
+ * Returns whether anything changed.
+ */
 export function setAccepted(
     db: ClassDatabase,
     key: WorkKey,
     accepted: boolean,
     decided: { by: string; at: number },
 ): boolean {
-    const passes = accepted ? "(SELECT json_group_array(key) FROM json_each(received))" : "NULL";
-    const sql = `UPDATE work SET accepted = ${passes} WHERE accepted IS NOT ${passes} AND ${ONE}`;
+    const passes = "(SELECT json_group_array(key) FROM json_each(received))";
+    const sql = accepted
+        ? `UPDATE work SET accepted = ${passes} WHERE accepted IS NOT ${passes} AND ${ONE}`
+        : `UPDATE work SET accepted = NULL, counted = NULL WHERE coalesce(accepted, counted) IS NOT NULL AND ${ONE}`;
     if (db.run(sql, key.student, key.lesson) === 0) return false;
     addMarkEvent(db, key, { ...decided, change: { kind: "acceptance", accepted } });
     return true;

@@ -11,6 +11,7 @@ import { practiceTables } from "../practice/tables";
 import { markTables } from "../verification/tables";
 import { accessTables } from "./access-tables";
 import { helpTables } from "./help-tables";
+import { countedPassesTables } from "./counted-tables";
 import { markingTables } from "./marking-tables";
 
 /** "Dock", as the file's `application_id`. */
@@ -149,5 +150,5 @@ export const migrations: readonly string[] = [
     practiceTables,
     markingTables + announcementTables,
     projectTables,
-    submissionTables + runTables,
+    submissionTables + runTables + countedPassesTables,
 ];

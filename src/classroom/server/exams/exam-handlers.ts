@@ -1,5 +1,4 @@
 import { msg } from "../../../shared/i18n/message";
-import { isExamLesson } from "../../../course/format/lesson-address";
 import { phaseOf, type ExamResult } from "../../api/exams/model";
 import type { examRoutes } from "../../api/exams/routes";
 import { studentsIn } from "../assignments/pins";
@@ -166,8 +165,12 @@ export const examHandlers: HandlersOf<typeof examRoutes> = {
     async "board/accept-unverified"({ lesson: id, student, accepted }, { room, staff }) {
         const { db } = room;
         const lesson = lessonOf(room, id);
-        if (!isExamLesson(id))
-            throw refusal("class.bad-request", "Only an exam's marks wait for verification.", "Choose another lesson.");
+        if (!lesson.challenge)
+            throw refusal(
+                "class.bad-request",
+                "Only a challenge's marks wait for verification.",
+                "Choose another lesson.",
+            );
         const isHeld = (key: WorkKey): boolean =>
             Object.values(resultOf(db, key.student, lesson).steps).some(({ unverified }) => unverified === "held");
         const changed = await db.write(() =>

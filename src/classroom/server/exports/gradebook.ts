@@ -62,23 +62,23 @@ function basisOf(lessons: readonly CatalogLesson[], marks: readonly LessonMark[]
     return steps.some(isSelfReported) ? "partly verified" : "verified";
 }
 
-/** One for each student. If the server does not replay the lesson, that would be the whole class, so they are counted. */
-function unverifiedNotes(room: Classroom, { id, title }: CatalogLesson, rows: readonly Row[], at: number): string[] {
-    const namesWith = (...states: UnverifiedState[]): string[] =>
+/** One for each student. Where no replay is tried, that would be the whole class, so they are counted. */
+function unverifiedNotes(room: Classroom, { title }: CatalogLesson, rows: readonly Row[], at: number): string[] {
+    const namesWith = (state: UnverifiedState): string[] =>
         rows.flatMap(({ student, marks }) =>
-            marks[at]!.steps.some(({ unverified }) => unverified && states.includes(unverified)) ? student.name : [],
+            marks[at]!.steps.some(({ unverified }) => unverified === state) ? student.name : [],
         );
-    const notesOn = (names: string[], outcome: string): string[] =>
-        (room.verifies(id) || names.length < 2
-            ? names.map(name => `${name} has`)
-            : [`${names.length} students have`]
-        ).map(subject => `${subject} steps in ${title} that are not verified. ${outcome}`);
+    const notesOn = (names: string[], outcome: string, isTried = room.classes.verification !== undefined): string[] =>
+        (isTried || names.length < 2 ? names.map(name => `${name} has`) : [`${names.length} students have`]).map(
+            subject => `${subject} steps in ${title} that are not verified. ${outcome}`,
+        );
     return [
         ...notesOn(
             namesWith("held"),
             "The mark is held until a replay confirms them, or you decide under Verification.",
         ),
-        ...notesOn(namesWith("counted", "accepted"), "They count as reported."),
+        ...notesOn(namesWith("accepted"), "They count as reported."),
+        ...notesOn(namesWith("counted"), "They count as reported.", false),
     ];
 }
 

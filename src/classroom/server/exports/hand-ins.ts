@@ -25,6 +25,7 @@ import { loadRecord } from "../data/progress";
 import { loadArrivals, loadRecordings } from "../data/recordings";
 import { allStudents } from "../data/students";
 import { loadTranscript } from "../data/transcripts";
+import { countedPasses, countsUnverified } from "../data/counted-passes";
 import { evidenceOf } from "../evidence";
 import { beginDownload, writePieces } from "../http/respond";
 import { loadHistory } from "../practice/histories";
@@ -134,6 +135,8 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
                 flags,
                 decisions,
                 accepted,
+                // not those of --no-verify, which `grades --verify` must be able to hold
+                counted: lesson.challenge ? countedPasses(db, { student: id, lesson: lesson.id }) : [],
                 arrivals,
                 assessment: evidence.assessment,
             };
@@ -149,17 +152,23 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             );
     }
     const hasEvidence = Object.values(exported).some(
-        ({ due, verdicts, overrides, flags, decisions, accepted = [], assessment }) =>
+        ({ due, verdicts, overrides, flags, decisions, accepted = [], counted = [], assessment }) =>
             due !== null ||
             assessment !== undefined ||
-            [verdicts, overrides, flags, decisions, accepted].some(found => Object.keys(found).length > 0),
+            [verdicts, overrides, flags, decisions, accepted, counted].some(found => Object.keys(found).length > 0),
     );
     const isCurrent = (outline: Outline): boolean => {
         const current = catalog.current(outline.id);
         return current !== undefined && isDeepStrictEqual(outline, v.parse(outlineSchema, current));
     };
-    if (selection.late || hasEvidence || ![...outlines.values()].every(isCurrent)) {
-        const head = { at: room.now(), late: selection.late ?? "count", outages: outagesOf(db) };
+    const isOptedOut = countsUnverified(db) && [...outlines.values()].some(({ challenge }) => challenge);
+    if (selection.late || hasEvidence || isOptedOut || ![...outlines.values()].every(isCurrent)) {
+        const head = {
+            at: room.now(),
+            late: selection.late ?? "count",
+            outages: outagesOf(db),
+            countsUnverified: isOptedOut,
+        };
         add(ADJUSTMENTS_FILE, writeAdjustments({ ...head, evidence: exported, outlines: [...outlines.values()] }));
     }
     zip.end();

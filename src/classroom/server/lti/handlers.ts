@@ -44,7 +44,7 @@ export const ltiHandlers = ({ platforms, courses, site }: LtiService): HandlersO
         const roster = { readAt: course.rosterReadAt, problem: course.rosterProblem, dropped: droppedStudents(db) };
         return {
             policy,
-            canVerify: verifying !== undefined && !verifying.examsOnly,
+            canVerify: verifying !== undefined,
             links: links.map(({ id, title, grading, problem }) => ({ id, title, grading, problem })),
             counts: countGrades(db),
             grades: listGrades(db, student),

@@ -3,7 +3,7 @@ import type { ProjectFiles } from "../../../course/project/submitted-files";
 import type { Tested } from "../projects/data/runs";
 import { ProjectConditions } from "./project-conditions";
 import { testSubmission, untested, type Untested } from "./untested";
-import { courseOf, isExamLesson } from "../../../course/format/lesson-address";
+import { courseOf } from "../../../course/format/lesson-address";
 import type { Stop } from "../../../shared/async/lifetime";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { messageOf } from "../../../shared/errors";
@@ -26,10 +26,8 @@ import { unverified, type Unverified } from "./unverified";
 export interface Verifier {
     /** Replays at a time. */
     jobs: number;
-    /** Other challenges are not replayed. */
-    examsOnly?: boolean;
-    /** Nor are there exams. */
-    projectsOnly?: boolean;
+    /** The passes that an earlier release has counted are not replayed, so that an upgrade lowers no mark. */
+    sparesCounted?: boolean;
     /** If the replay could not run, it rejects or gives verdicts with a `fault`. */
     verify(
         work: { handed: HandedLesson; progress: StoredProgress; seed: string; arrivals: Arrivals },
@@ -101,8 +99,9 @@ export class VerificationQueue {
         return [...this.#entries.values()].find(({ failure }) => failure)?.failure?.why ?? null;
     }
 
-    covers(lesson: string): boolean {
-        return !this.verifier.examsOnly || isExamLesson(lesson);
+    /** Every challenge is replayed. */
+    covers(): boolean {
+        return true;
     }
 
     follow(room: Classroom): Stop {
@@ -143,9 +142,7 @@ export class VerificationQueue {
         this.consider(room, key, 0);
     }
 
-    /** undefined if the class has nothing that the server would run. */
-    onBoard(room: Classroom): Verifying | undefined {
-        if (this.verifier.projectsOnly && !room.catalog.lessons.some(({ project }) => project)) return undefined;
+    onBoard(room: Classroom): Verifying {
         const now = this.now();
         const times = [...this.#times.values()];
         const usual = times.reduce((sum, time) => sum + time, 0) / times.length;
@@ -163,7 +160,7 @@ export class VerificationQueue {
             last = Math.max(last, freeAt[0]);
         }
         const minutes = times.length === 0 ? null : Math.ceil((last - now) / 60_000);
-        return { queue, minutes, problem, ...(this.verifier.examsOnly && { examsOnly: true }) };
+        return { queue, minutes, problem };
     }
 
     async close(): Promise<void> {
@@ -176,7 +173,7 @@ export class VerificationQueue {
     #due(room: Classroom, key: WorkKey): Unverified | Untested | undefined {
         if (room.catalog.current(key.lesson)?.project)
             return this.verifier.testProject && untested(room, key, this.#conditions.of(room, key.lesson));
-        return this.covers(key.lesson) ? unverified(room, key) : undefined;
+        return unverified(room, key, this.verifier.sparesCounted);
     }
 
     #inOrder(): Entry[] {

@@ -6,6 +6,7 @@ import { withStatus, type Verdicts } from "../../grades/marking/verdicts";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import { acceptedPasses } from "../data/accepted-passes";
+import { countedPasses } from "../data/counted-passes";
 import { loadRecord, type WorkKey } from "../data/progress";
 import { recordingHashes } from "../data/recordings";
 import { studentById } from "../data/students";
@@ -23,16 +24,23 @@ export interface Unverified {
     earlier: Replayed | undefined;
 }
 
-export function unverified({ db, catalog }: Classroom, key: WorkKey): Unverified | undefined {
+/** `sparesCounted`: as in `Verifier`. */
+export function unverified({ db, catalog }: Classroom, key: WorkKey, sparesCounted = false): Unverified | undefined {
     const lesson = catalog.current(key.lesson);
     if (!lesson || !catalog.lesson(key.lesson)?.challenge) return undefined;
     const graded = studentById(db, key.student) && loadRecord(db, key);
     const progress = graded && versionsOf(graded.record).find(({ version }) => version === lesson.version);
     if (!progress) return undefined;
-    const passes = Object.entries(progress.passed).filter(([step]) => lesson.steps.some(({ id }) => id === step));
+    const earlier = loadVerdicts(db, key, lesson.version);
+    const counted = sparesCounted ? countedPasses(db, key) : [];
+    // a refuted pass has no points to lose, and new work may lift its verdict
+    const isSpared = (step: string): boolean =>
+        counted.includes(passKey(lesson.version, step)) && earlier?.verdicts[step]?.status !== "failed";
+    const passes = Object.entries(progress.passed).filter(
+        ([step]) => lesson.steps.some(({ id }) => id === step) && !isSpared(step),
+    );
     const steps = passes.map(([step]) => step).sort();
     const work = revisionOf(JSON.stringify([lesson.version, steps, recordingHashes(db, key)]));
-    const earlier = loadVerdicts(db, key, lesson.version);
     const kept = earlier?.work ? withStatus(earlier.verdicts, "verified") : {};
     const accepted = acceptedPasses(db, key);
     const isSettled = (step: string): boolean =>

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { classFlags, classFlagsHelp, classSettings } from "./options";
 import { restore } from "./restore";
 import { saveMemory } from "./save-memory";
-import { verifierFor, verifyFlags, verifyHelp } from "./verifier";
+import { verifierFor, verifyFlags, verifyHelp, verifyIntro } from "./verifier";
 import type { Command } from "../../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings } from "../../mirror";
 import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../../sandboxes";
@@ -16,6 +16,8 @@ export const classCommand: Command = {
 
 Serves Drydock to a room, and saves the progress and files of the students who join. It prints their address with a QR code and
 a join code, and a secret link to your board. It needs no internet; run \`image build --all\` beforehand if the room has none.
+
+${verifyIntro}
 
   --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated. One with "exam: true" in its
                     course.yaml stays hidden until a student starts an exam that you schedule on the board

@@ -16,7 +16,10 @@ export const classInSite = (folder: string): Command => ({
 Serves the site in this folder to a room, and saves the progress and files of the students who join. It prints their address with
 a QR code and a join code, and a secret link to your board. The class's start files run this command, and pass their options on.
 
+This folder cannot replay work, so the marks of challenges are held until you accept or override them on the board.
+
   --exam FILE       a packed course with "exam: true", for the exams that you schedule on the board; may be repeated
+  --no-verify       count challenges outside exams as students' browsers report them, which can be forged
 ${portableEmbedHelp}
 ${classFlagsHelp}`,
 

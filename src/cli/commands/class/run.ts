@@ -11,12 +11,19 @@ export async function runClass(
     { listen, json, prefetch, ...settings }: ClassSettings,
     served: ServerOptions,
 ): Promise<void> {
+    const tell = (text: string): void => (settings.log ? settings.log("notice", { text }) : console.error(text));
     const running = await startClass({
         ...settings,
         server: { ...withPrefetch(served, prefetch), ...listen },
-        tell: text => (settings.log ? settings.log("notice", { text }) : console.error(text)),
+        tell,
     });
     const stopped = interrupted();
+    if (settings.countsUnverified)
+        tell("Challenges are not verified. Outside exams they count as students' browsers report them.");
+    else if (!settings.verifier)
+        tell(
+            "This server cannot replay challenges. Their marks are held until you accept them on the board; --no-verify counts them.",
+        );
     const { url, addresses, joinCode, id } = running;
     const { data } = settings;
     if (json) console.log(JSON.stringify({ url, addresses, joinCode, board: instructorLink(running), id, data }));

@@ -15,6 +15,7 @@ import type { Bytes } from "../../../shared/bytes/bytes";
 import { callerPath } from "../../../shared/node/caller-path";
 import { root } from "../../../shared/node/project";
 import { usage } from "../../../shared/node/usage";
+import type { ClassValues } from "./options";
 import type { SandboxSettings } from "../../sandboxes";
 import { jobsOf, timeLimitOf } from "../../replay-flags";
 
@@ -22,16 +23,18 @@ const MOST_JOBS = 32;
 
 export const verifyFlags = {
     verify: { type: "boolean" },
-    "no-verify": { type: "boolean" },
     jobs: { type: "string" },
     "time-limit": { type: "string" },
 } as const;
 
-export const verifyHelp = `  --verify          replay all challenges as their results arrive, as \`grades --verify\` does; with --sandboxes, on those.
-                    By default, only those of exams are replayed, and projects are tested
-  --no-verify       replay and test nothing. The marks of exams and projects are then held until you decide them on the board
+export const verifyHelp = `  --verify          also replay the passes that the class counted with Drydock 1.2.0 or earlier, which may lower their marks
+  --no-verify       replay and test nothing. Challenges then count as students' browsers report them, which can be forged.
+                    The marks of exams and projects are held until you decide them on the board
   --jobs N          replays at a time (default 1, at most ${MOST_JOBS}). Without sandboxes, each needs a CPU core and about 1 GB
   --time-limit MINUTES  for one replay (default 30)`;
+
+export const verifyIntro = `Challenges are replayed and projects are tested as they arrive; with --sandboxes, on those. A challenge's mark is held until its
+replay confirms it. If a replay cannot run or proves nothing, accept or override the mark on the board.`;
 
 type ExamSource = Pick<CourseFolder, "about" | "files">;
 
@@ -77,16 +80,13 @@ async function replay<Found extends Finding>(request: ReplayRequest, signal: Abo
 
 /** Throws "cli.usage". */
 export function verifierFor(
-    values: ReturnType<typeof parseArgs<{ options: typeof verifyFlags }>>["values"] & { course?: string[] | undefined },
+    values: ReturnType<typeof parseArgs<{ options: typeof verifyFlags }>>["values"] & Pick<ClassValues, "no-verify">,
     sandboxes: SandboxSettings | undefined,
     mirror?: MirrorSettings,
 ): OpenVerifier | undefined {
     const stray = (["jobs", "time-limit"] as const).find(name => values[name] !== undefined);
     if (values.verify && values["no-verify"]) throw usage("class", "give either --verify or --no-verify");
-    const examsOnly = !values.verify;
-    // only a --course can be an exam's
-    if (stray && (values["no-verify"] || (examsOnly && !values.course)))
-        throw usage("class", `--${stray} needs --verify`);
+    if (stray && values["no-verify"]) throw usage("class", `--${stray} has no effect with --no-verify`);
     if (values["no-verify"]) return undefined;
     const jobs = jobsOf("class", values.jobs ?? 1, MOST_JOBS);
     const milliseconds = timeLimitOf("class", values["time-limit"]) * 60_000;
@@ -94,8 +94,7 @@ export function verifierFor(
         const courses = published.map(folder => callerPath(folder));
         return {
             jobs,
-            examsOnly,
-            projectsOnly: examsOnly && examSources.length === 0,
+            sparesCounted: !values.verify,
             testProject: (work, signal, inMemory) =>
                 replay({ work, courses, inMemory, sandboxes, mirror, milliseconds }, signal),
             conditionsOf: (lesson, signal, inMemory) =>

@@ -59,6 +59,8 @@ export async function openClass(options: Options = {}, clock = { now: START }): 
     const running = await startClass({
         tell: text => told.push(text),
         now: () => clock.now,
+        // as `class --no-verify`
+        countsUnverified: !options.verifier,
         ...options,
         data,
         server: { host: "127.0.0.1", port: 0, dist: site, image: join(site, "vm"), ...options.server },
@@ -83,7 +85,15 @@ export async function openClass(options: Options = {}, clock = { now: START }): 
         },
         async restart(next = {}) {
             await running.close();
-            return openClass({ data, server: { dist: site }, ...next }, clock);
+            return openClass(
+                {
+                    data,
+                    server: { dist: site },
+                    ...(options.countsUnverified === false && { countsUnverified: false }),
+                    ...next,
+                },
+                clock,
+            );
         },
     };
 }

@@ -58,10 +58,10 @@ test("challenges are replayed in turn, with an estimate, and verdicts decide the
         { earned: 0, held: null },
         { earned: 0, held: "not-verified" },
     ]);
-    expect([1, 2, 3].map(student => mark(room, student, false).earned)).toEqual([1, 0, 1]);
+    expect([1, 2, 3].map(student => mark(room, student, false).earned)).toEqual([1, 0, 0]);
     const { content, notes } = await room.instructor.download("board/gradebook", { lessons: [lesson] });
     expect(await content.text()).toMatch(
-        /Ada,,1,1,.*,verified\s+Bo,,2,0,.*,failed verification\s+Cy,,3,1,.*,self-reported/,
+        /Ada,,1,1,.*,verified\s+Bo,,2,0,.*,failed verification\s+Cy,,3,,.*,held: not verified/,
     );
     expect(notes).toEqual([expect.stringMatching(/^Cy .* not verified/)]);
     await room.instructor.call("board/override", {

@@ -26,7 +26,12 @@ async function passIn(version: number, { client }: Entered, lesson: string, ...s
 
 async function upgraded({ course = laterCourse, sql = "", verifier = undefined as Verifier | undefined } = {}) {
     const platform = await fakeSite();
-    const options = { data: lmsFolder(platform.origin, sql), server: { dist: siteWith(course) }, verifier };
+    const options = {
+        data: lmsFolder(platform.origin, sql),
+        server: { dist: siteWith(course) },
+        verifier,
+        countsUnverified: false,
+    };
     const lms = new FakeLms(platform, await openClass(options, { now: released.now + 60_000 }));
     const link = (id: string, target: string) => {
         lms.routes[`/${id}/scores`] = () => ({});
@@ -53,7 +58,7 @@ test("the migration knows the course of 1.0.0 as its board listed it", () => {
 
 test("a class of ed2222ff keeps its gradebook", async () => {
     const data = restore(temporaryFolder(), unzipped("ed2222ff", "course-class/class.sqlite.gz"));
-    const room = await openClass({ data, server: { dist: siteWith(laterCourse) } });
+    const room = await openClass({ data, server: { dist: siteWith(laterCourse) }, countsUnverified: false });
     const expected = String(unzipped("ed2222ff", "course-class/gradebook.csv.gz"));
     expect(String(await download(room.instructor, "board/gradebook"))).toBe(expected);
     expect(room.told).toEqual([expect.stringContaining("keeps its marks"), expect.stringContaining("before-upgrade")]);
@@ -109,8 +114,8 @@ test("a revised challenge is replayed in its new version, and the old verdicts s
     const earned = (verifiedOnly: boolean) =>
         markOf(room(), ada.student!, [CHALLENGE], { late: "count", verifiedOnly }).earned;
     await passIn(2, ada, CHALLENGE, "kiosk", "bell");
-    // board was verified, and the bell replaces the horn; the kiosk had failed, which only a replay lifts
-    expect([earned(false), earned(true)]).toEqual([5, 3]);
+    // board was verified, and the bell is held; the kiosk had failed, which only a replay lifts
+    expect([earned(false), earned(true)]).toEqual([3, 3]);
     lms.server.clock.now += 600_000;
     await expect.poll(() => earned(true)).toBe(7);
     expect(replayed).toEqual([[2, ["bell", "kiosk"]]]);

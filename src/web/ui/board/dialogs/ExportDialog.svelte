@@ -11,7 +11,7 @@
     import { getBoardView } from "../board-view.svelte";
     import LateSelect from "../LateSelect.svelte";
     import { activeLessons } from "../model/grid";
-    import { isReplayed } from "../model/unverified";
+    import { replays } from "../model/unverified";
     import BackUp from "./BackUp.svelte";
     import RosterColumn from "./RosterColumn.svelte";
 
@@ -102,12 +102,12 @@
                 {/if}
             </div>
             <p class="form-note">
-                {#if lessons.some(id => isReplayed(board, id))}Steps that failed verification earn no points. Outside
-                    exams, all others count as students' browsers report them.{:else}
-                    Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges
-                    in the hand-ins, and keeps your overrides and your choice for late steps.{/if}
+                {#if replays(board)}Steps that failed verification earn no points. Lessons that are not challenges count
+                    as students' browsers report them.{:else}
+                    Students' browsers report these results. <code>drydock grades</code> regrades the challenges in the hand-ins,
+                    and keeps your overrides and your choice for late steps.{/if}
                 {#if board.results.some(({ held, lesson }) => held && lessons.includes(lesson))}
-                    Possible copies, unmarked work and unverified exam marks are held, and left out until you decide on
+                    Possible copies, unmarked work and unverified challenges are held, and left out until you decide on
                     them.
                 {/if}
                 {#if board.settings.roster.length === 0}

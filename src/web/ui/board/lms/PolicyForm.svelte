@@ -27,7 +27,13 @@
         <p class="form-note">
             A mark is held until the server's replay or your override has decided each passed step. Only challenges are
             replayed, and only they count towards a part. Marks that were already sent stay in the LMS until then.
-            {#if !canVerify}<b>This server replays at most exams: it was started without <code>--verify</code>.</b>{/if}
+            {#if !canVerify}<b>This server replays nothing.</b>{/if}
+        </p>
+    {:else}
+        <p class="form-note">
+            A challenge's mark still waits for its replay or your decision, unless the server has <code
+                >--no-verify</code
+            >.
         </p>
     {/if}
 </fieldset>

@@ -2,14 +2,12 @@
 import { english } from "../../../../shared/i18n/translate";
 import type { Board } from "../../../../classroom/api/feed";
 import type { Result, StepResult } from "../../../../classroom/api/model";
-import { isExamLesson } from "../../../../course/format/lesson-address";
 
 export const hasUnverified = (result: Result | undefined, state?: StepResult["unverified"]): boolean =>
     Object.values(result?.steps ?? {}).some(({ unverified }) => (state ? unverified === state : unverified));
 
-/** Whether the server replays this lesson, if it is a challenge. */
-export const isReplayed = ({ settings: { verifying } }: Board, lesson: string): boolean =>
-    verifying !== undefined && (!verifying.examsOnly || isExamLesson(lesson));
+/** Whether the server replays challenges. */
+export const replays = ({ settings }: Board): boolean => settings.verifying !== undefined;
 
 export const isQueued = ({ settings }: Board, { student, lesson }: Result): boolean =>
     settings.verifying?.queue.some(one => one.student === student && one.lesson === lesson) ?? false;

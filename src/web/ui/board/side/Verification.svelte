@@ -5,7 +5,7 @@
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
     import ConfirmButton from "../ConfirmButton.svelte";
-    import { hasUnverified, isQueued, isReplayed } from "../model/unverified";
+    import { hasUnverified, isQueued, replays } from "../model/unverified";
     import { placeWords, unverifiedWords, verdictWords } from "../model/words";
     import SideSection from "./SideSection.svelte";
     import StudentLink from "./StudentLink.svelte";
@@ -39,6 +39,11 @@
     ]);
     const again = (lesson: string, student?: number) =>
         submission.run(() => view.client.call("board/verify-again", { lesson, student }));
+    const acceptAll = (lesson: string) =>
+        submission.run(() => view.client.call("board/accept-unverified", { lesson, accepted: true }));
+    const heldLessons = $derived(
+        new Set(toReview.flatMap(({ lesson, words }) => (words === unverifiedWords.held ? lesson : []))),
+    );
 </script>
 
 <SideSection
@@ -52,7 +57,7 @@
         {@const { student, lesson, words } = one}
         <p><StudentLink {student} {lesson} step={null} /></p>
         <p class="form-note">{placeWords(board, lesson, null)} · {words}</p>
-        {#if view.isInstructor && !("running" in one) && isReplayed(board, lesson)}
+        {#if view.isInstructor && !("running" in one) && replays(board)}
             <div><button class="button" onclick={() => again(lesson, student)}>Verify again</button></div>
         {/if}
     {/snippet}
@@ -63,11 +68,23 @@
                 : `about ${english("{count} {count, plural, one {minute} other {minutes}}", { count: minutes })}`}
         </p>
     {/if}
-    {#if view.isInstructor && view.lesson?.challenge && isReplayed(board, view.lesson.id)}
+    {#if !replays(board)}
+        <p class="form-note">This server replays nothing. Accept these marks, or override their steps.</p>
+    {/if}
+    {#if view.isInstructor && view.lesson && heldLessons.has(view.lesson.id)}
+        {@const { id, title } = view.lesson}
+        <ConfirmButton
+            label="Accept all as reported"
+            warning="Every held pass in {title} then counts without a replay, even if it is forged."
+            confirm="Accept them"
+            onconfirm={() => acceptAll(id)}
+        />
+    {/if}
+    {#if view.isInstructor && view.lesson?.challenge && replays(board)}
         {@const { id } = view.lesson}
         <ConfirmButton
             label="Verify everyone again"
-            warning="Do this after you have corrected this challenge's checks. Marks may change."
+            warning="Do this after you have corrected this challenge's checks. Marks may change, and unverified ones are held."
             confirm="Queue them"
             onconfirm={() => again(id)}
         />

@@ -1,4 +1,4 @@
-<!-- The instructor's decision on a student's exam passes that no replay has confirmed. -->
+<!-- The instructor's decision on a student's passes that no replay has confirmed. -->
 <script lang="ts">
     import type { Board } from "../../../../classroom/api/feed";
     import type { Result } from "../../../../classroom/api/model";
@@ -28,7 +28,7 @@
 </script>
 
 {#if isHeld || hasUnverified(result, "accepted")}
-    <section class="form-row" class:held={isHeld} aria-label="Unverified exam work">
+    <section class="form-row" class:held={isHeld} aria-label="Unverified work">
         <p role="status"><b>{outcome}</b></p>
         {#if view.isInstructor}
             <button class="button" onclick={decide}>{isHeld ? "Accept as reported" : "Hold the mark again"}</button>

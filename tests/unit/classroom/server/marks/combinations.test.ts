@@ -32,7 +32,7 @@ const solving = fc.record({
 const override = fc.record({ passed: fc.boolean(), points: fc.constantFrom(null, 0, 1.25) });
 
 function actionsOf(isExam: boolean): fc.Arbitrary<Action[]> {
-    const own = isExam ? (["accept", "release"] as const) : (["wait", "outage", "extend"] as const);
+    const own = isExam ? (["release"] as const) : (["wait", "outage", "extend"] as const);
     const status = fc.constantFrom("verified", "failed", "not-verified");
     const action: fc.Arbitrary<Action> = fc.oneof(
         { weight: 4, arbitrary: solving },
@@ -45,7 +45,7 @@ function actionsOf(isExam: boolean): fc.Arbitrary<Action[]> {
                 decision: fc.constantFrom("accepted", "refused", null),
             }),
         },
-        { weight: 6, arbitrary: fc.record({ kind: fc.constantFrom("change course", "upgrade", ...own) }) },
+        { weight: 6, arbitrary: fc.record({ kind: fc.constantFrom("change course", "upgrade", "accept", ...own) }) },
     );
     return fc
         .tuple(solving, fc.array(action, { minLength: 12, maxLength: 20 }))

@@ -70,7 +70,7 @@ export class MarkModel {
         const isOtherVariant = this.setting.isExam && passes.every(({ isCopy }) => isCopy);
         if (!pass || decision === "refused" || (decision && isOtherVariant)) return nothing;
         const isDecided = pass.verdict === "verified" || pass.verdict === "failed" || pass.isAccepted;
-        const awaitsReplay = this.setting.isExam && !isDecided;
+        const awaitsReplay = !isDecided;
         if (!decision && passes.some(({ isCopy }) => isCopy)) return { ...nothing, isCopyHeld: true, awaitsReplay };
         if (pass.verdict === "failed") return nothing;
         const time = { count: -Infinity, "drop-late": pass.doneAt, "drop-received-late": pass.receivedAt }[late];

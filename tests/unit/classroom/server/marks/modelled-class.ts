@@ -40,7 +40,10 @@ function optionsOf(isExam: boolean, version: 1 | 2): NonNullable<Parameters<type
     const sources = sourcesOf(isExam, version);
     if (isExam) return { exams: [examCourse(sources)] };
     const { files } = packCourse(asCourse(sources), checkKinds);
-    return { server: { courses: { ids: ["tiny"], file: async (_id, path) => files.get(`lessons/${path}`) } } };
+    return {
+        countsUnverified: false,
+        server: { courses: { ids: ["tiny"], file: async (_id, path) => files.get(`lessons/${path}`) } },
+    };
 }
 
 const stepId = (step: number, version: 1 | 2): string => (step === 0 ? "tidy" : version === 1 ? "greet" : "wave");
@@ -152,7 +155,6 @@ export class ModelledClass {
                 if (!isExam) await instructor.call("board/extension", { ...work, due: (model.due = DUE + 2 * DAY) });
                 return;
             case "accept":
-                if (!isExam) return;
                 if (model.markWith("count").awaitsReplay) for (const pass of model.allPasses) pass.isAccepted = true;
                 return void (await instructor.call("board/accept-unverified", { ...work, accepted: true }));
             case "release":
@@ -210,7 +212,7 @@ export class ModelledClass {
         const wasComplete = isComplete || isExam || this.keptComplete === points;
         const earned = model.setting.grading === "points" || isComplete || this.keptComplete === points ? points : 0;
         this.keptComplete = isSent && wasComplete ? earned : undefined;
-        for (const pass of model.allPasses) Object.assign(pass, { doneAt: pass.at, isAccepted: isReleased });
+        for (const pass of model.allPasses) Object.assign(pass, { doneAt: pass.at, isAccepted: isReleased || !isExam });
         this.#downSince = Math.max(...model.allPasses.map(({ receivedAt }) => receivedAt));
         await this.#restart(() => downgrade(room.db.folder, 7));
     }

@@ -111,7 +111,7 @@ describe("a replay that could not run", () => {
         for (let count = 0; count < RUN_ATTEMPTS; count++) await replay(WAIT.longestRetry);
         expect([queue(), await greet(), await health()]).toMatchObject([
             [],
-            { earned: 3, verdict: { status: "not-verified" } },
+            { earned: 0, unverified: "held", verdict: { status: "not-verified" } },
             { status: "ok" },
         ]);
     });
