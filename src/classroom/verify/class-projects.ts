@@ -4,6 +4,7 @@ import { mkdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import pLimit from "p-limit";
 import * as v from "valibot";
+import { hasPublicSolution, PUBLIC_SOLUTION } from "../../course/project/public-solution";
 import { needsReview, type RubricRun } from "../../course/project/results";
 import { isSubmitted } from "../../course/project/submitted-files";
 import { messageOf } from "../../shared/errors";
@@ -111,10 +112,11 @@ const OUTDATED = "These results are from before a change of the tests, or of whe
 /** Sets the results of the students' marks. One that needs review runs again next time, unless staff have marked it. */
 export async function testProjects(projects: readonly ClassProject[], options: ProjectOptions): Promise<void> {
     const { folder, only, say } = options;
+    const lessons = [...new Set(projects.map(({ lesson }) => lesson))];
+    for (const { id } of lessons.filter(hasPublicSolution)) say(`${id}: ${PUBLIC_SOLUTION}`);
     const conditions = new Map<SourceLesson, Conditions>();
     const readConditions = async (): Promise<void> => {
-        for (const lesson of new Set(projects.map(one => one.lesson)))
-            conditions.set(lesson, await options.conditionsOf(lesson));
+        for (const lesson of lessons) conditions.set(lesson, await options.conditionsOf(lesson));
     };
     await readConditions();
     const due: { project: ClassProject; path: string }[] = [];

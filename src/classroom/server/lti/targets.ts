@@ -1,5 +1,6 @@
 /** What a link in an LMS can lead to. A link never names a class, so it also works in a copy of its course. */
 import { isExamLesson } from "../../../course/format/lesson-address";
+import { hasPublicSolution } from "../../../course/project/public-solution";
 import { sumPoints } from "../../../course/runner/scoring/score";
 import { lessonTarget, partTarget } from "../assignments/course-outline";
 import type { Classroom } from "../classroom";
@@ -17,6 +18,8 @@ export interface Target {
     isWithheld?: boolean;
     /** The course no longer has any of its lessons. Its links keep their marks, but it cannot be opened or picked. */
     isRemoved?: boolean;
+    /** It is, or has, one of Drydock's own projects. */
+    isSolutionPublic?: boolean;
 }
 
 /** The exams, then each part followed by its lessons, as the class marks them. */
@@ -31,11 +34,17 @@ export function targetsOf({ db, catalog }: Classroom): Target[] {
     }));
     const { lessons, parts } = catalog.outline;
     const isRemoved = (ids: readonly string[]): boolean => !ids.some(id => catalog.current(id));
+    const ownProjects = new Set(lessons.filter(hasPublicSolution).map(({ id }) => id));
     const listed = new Set<string>();
     for (const lesson of lessons.filter(one => !isExamLesson(one.id))) {
         const { id, title, course, part } = lesson;
         const add = (target: Pick<Target, "id" | "kind" | "title" | "lessons">): void =>
-            void targets.push({ ...target, group: `${course}: ${part}`, isRemoved: isRemoved(target.lessons) });
+            void targets.push({
+                ...target,
+                group: `${course}: ${part}`,
+                isRemoved: isRemoved(target.lessons),
+                isSolutionPublic: target.lessons.some(one => ownProjects.has(one)),
+            });
         const ofPart = parts[partTarget(lesson)];
         if (ofPart && !listed.has(partTarget(lesson)))
             add({ id: partTarget(lesson), kind: "part", title: part, lessons: ofPart });

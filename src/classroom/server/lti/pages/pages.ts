@@ -97,7 +97,7 @@ function pointsText({ points, maximum }: Choice): string {
 const choice = (one: Choice, isMultiple: boolean): Markup => markup`<label>
 <input ${isMultiple ? markup`type="checkbox"` : markup`type="radio" required`} name="target" value="${one.id}">
 <span>${one.kind === "part" && "The whole part: "}<bdi>${one.title}</bdi></span>
-<span class="note">${pointsText(one)}</span>
+<span class="note">${pointsText(one)}${one.isSolutionPublic === true && ", public solution"}</span>
 </label>`;
 
 export function pickerPage({ choices, code, isMultiple, problem }: Picker): Page {

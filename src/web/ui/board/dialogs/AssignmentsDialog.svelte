@@ -1,6 +1,7 @@
 <script lang="ts">
     import { untrack } from "svelte";
     import type { Board } from "../../../../classroom/api/feed";
+    import { hasPublicSolution, PUBLIC_SOLUTION } from "../../../../course/project/public-solution";
     import { dueWords } from "../../class/words";
     import Modal from "../../forms/Modal.svelte";
     import Problem from "../../forms/Problem.svelte";
@@ -28,6 +29,7 @@
     let due = $state<number | null>(null);
     let field: { focus(): void };
     const isAssigned = $derived(assignments.some(one => one.lesson === lesson));
+    const isPublic = $derived(board.lessons.some(one => one.id === lesson && hasPublicSolution(one)));
 
     function choose(id: string, inSection = ""): void {
         [lesson, section] = [id, inSection];
@@ -86,6 +88,7 @@
         {/if}
         <form class="form" onsubmit={submission.submit(assign)}>
             <LessonSelect lessons={board.lessons} value={lesson} onchange={choose} />
+            {#if isPublic}<p class="form-note" role="note">{PUBLIC_SOLUTION}</p>{/if}
             {#if isAssigned && view.sections.length > 0}
                 <label class="form-field">
                     For
