@@ -34,7 +34,7 @@ export async function solveLesson(
     { startSandbox, ...options }: SolvingOptions = {},
 ): Promise<SolvedLesson> {
     const proof = await proveLesson(lesson, how, news, {
-        open: one => openTarget(one, { native, startSandbox, signal: options.signal }),
+        open: (one, watch) => openTarget(one, { native, startSandbox, watch, signal: options.signal }),
         where: startSandbox ? " on a sandbox" : "",
         native,
         ...options,

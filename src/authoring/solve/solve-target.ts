@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
 import { memoryStorage } from "../../sandbox/internet/hub/storage/storage";
 import { currentImage } from "../../image/store/current-image";
-import { openHeadless } from "../../image/headless/headless";
+import { openHeadless, type HeadlessOptions } from "../../image/headless/headless";
 import type { StartSandbox } from "./sandbox-router";
 import { preparedName } from "../prebuilt/name";
 import type { Lesson } from "../../course/format/lesson";
@@ -21,6 +21,7 @@ export interface TargetOptions {
     native?: boolean;
     /** On a sandbox, in place of the VM. */
     startSandbox?: StartSandbox | undefined;
+    watch?: HeadlessOptions["watch"];
     signal?: AbortSignal;
 }
 
@@ -38,7 +39,7 @@ export async function presentState(lesson: Lesson): Promise<string | undefined> 
  */
 export async function openTarget(
     lesson: Lesson,
-    { native = false, startSandbox, signal }: TargetOptions = {},
+    { native = false, startSandbox, watch = internet => internet, signal }: TargetOptions = {},
 ): Promise<OpenTarget & { agent(): Guest["agent"] }> {
     if (native && lesson.cluster)
         throw new DrydockError(
@@ -51,7 +52,7 @@ export async function openTarget(
     const hub = memoryStorage(); // the browser keeps it beside the machine
     const forget = () => rm(pointsFolder, { recursive: true, force: true });
     const start: StartGuest = async options => {
-        const common = { signal, standIns, hub, native, pointsFolder, ...options };
+        const common = { signal, standIns, hub, native, pointsFolder, watch, ...options };
         if (options.boot) return openHeadless(common);
         const sandbox = await startSandbox?.(lesson, signal);
         const prepared = native || sandbox ? undefined : await presentState(lesson);

@@ -1,4 +1,5 @@
 /** What proving a lesson or a project takes, and what comes of it. */
+import type { RequestWatch } from "../../course/project/request-watch";
 import type { Lesson } from "../../course/format/lesson";
 import type { OpenTarget } from "./guest-target";
 import type { ProseReport } from "./prose/run";
@@ -46,7 +47,8 @@ export interface SolveNews {
 export interface ProvingOptions {
     signal?: AbortSignal | undefined;
     /** Makes a fresh machine. */
-    open: (lesson: Lesson) => Promise<OpenTarget>;
+    /** `watch`: wraps the handler of the guest's requests. */
+    open: (lesson: Lesson, watch?: RequestWatch["watch"]) => Promise<OpenTarget>;
     /** For the verdict: " on a sandbox". */
     where?: string;
     /** `open` makes native guests. */

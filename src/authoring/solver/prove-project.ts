@@ -1,6 +1,7 @@
 /** Proves a project: its reference solution earns all tested points, its starter files do not, and each sample earns its own. */
 import { filesOf } from "../../course/format/file-tree";
 import type { Lesson, Sample } from "../../course/format/lesson";
+import { RequestWatch } from "../../course/project/request-watch";
 import { needsReview, STATUS_WORDS, type RubricRun } from "../../course/project/results";
 import { runRubric, testedItems } from "../../course/project/run-rubric";
 import { sumPoints } from "../../course/runner/scoring/score";
@@ -39,11 +40,13 @@ export async function proveProject(
         signal.throwIfAborted();
         const began = performance.now();
         progress(`${name}, starting the machine`);
-        const target = await open(lesson);
+        const requests = new RequestWatch();
+        const target = await open(lesson, requests.watchStandIns);
         try {
             return await runRubric(lesson, filesOf(files), target.guest(), {
                 signal,
                 native,
+                requests,
                 onItem: ({ title }) => progress(`${name}: ${title}`),
             });
         } finally {

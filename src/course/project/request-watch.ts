@@ -1,9 +1,11 @@
-/** Notes the downloads that could have worked on the student's own computer, but did not here. */
+/** Notes the downloads that could have worked on the student's own computer, but did not here, and those that got a substitute. */
 import type { Internet } from "../../sandbox/internet/internet";
 import type { Told } from "../../sandbox/internet/request-events";
-import { standInText } from "../../shared/domain/missing-image";
+import { sameImage } from "../../shared/domain/image-reference";
+import { standInText, type StandIn } from "../../shared/domain/missing-image";
 import { msg, type Message } from "../../shared/i18n/message";
 import { inEnglish } from "../../shared/i18n/translate";
+import { breaksPin } from "./pinned-image";
 
 /** Docker, apt, npm and pip ask for these, and do without them. */
 const OPTIONAL = /^\/v2\/|\/dists\/|^\/-\/npm\/|^\/npm$|\.metadata$/;
@@ -16,6 +18,10 @@ export class RequestWatch {
     readonly #notes = new Map<string, Message>();
     #missingImage: Message | undefined;
     #failedRequest: Message | undefined;
+    #substitute: StandIn | undefined;
+    /** Those that the project requires. undefined during its own setup. */
+    #authorsImages: readonly string[] | undefined;
+    #pending = 0;
 
     /** Sentences. */
     get notes(): Message[] {
@@ -27,10 +33,39 @@ export class RequestWatch {
         return this.#missingImage ?? this.#failedRequest;
     }
 
+    /** The first substitute for a version that the submission pinned. */
+    get substitute(): StandIn | undefined {
+        return this.#substitute;
+    }
+
+    get isDownloading(): boolean {
+        return this.#pending > 0;
+    }
+
+    /** Stand-ins before this call, and those for the project's own `images`, are the author's choice. */
+    beginSubmission(images: readonly string[]): void {
+        this.#authorsImages = images;
+    }
+
     /** After a success: Compose asks for an image before it builds it. */
     forgetMissingImage(): void {
         this.#missingImage = undefined;
     }
+
+    /** For `solve`, where a download that fails is the author's to correct. */
+    readonly watchStandIns =
+        (internet: Internet): Internet =>
+        async (request, tell) => {
+            this.#pending++;
+            try {
+                return await internet(request, told => {
+                    this.#noteStandIn(told);
+                    tell?.(told);
+                });
+            } finally {
+                this.#pending--;
+            }
+        };
 
     readonly watch =
         (internet: Internet): Internet =>
@@ -41,9 +76,9 @@ export class RequestWatch {
                     address: (origin + pathname).slice(0, 200),
                 }));
             try {
-                const response = await internet(request, told => {
+                const response = await this.watchStandIns(internet)(request, told => {
                     if (told.kind === "unknown-host") fail();
-                    this.#note(told);
+                    this.#noteMissing(told);
                     tell?.(told);
                 });
                 const { status } = response;
@@ -55,12 +90,21 @@ export class RequestWatch {
             }
         };
 
-    #note(told: Told): void {
+    #noteMissing(told: Told): void {
         if (told.kind === "missing-image")
             this.#missingImage = msg("The image {image} is not available here.", { image: told.image.asked });
-        if ((told.kind === "stand-in" || told.kind === "package-stand-in") && this.#notes.size < MOST_NOTES) {
-            const note = standInText(told.standIn);
-            this.#notes.set(inEnglish(note), note);
-        }
+        if (told.kind === "missing-packages")
+            this.#failedRequest = msg("{address} could not be downloaded here.", {
+                address: told.names.join(", ").slice(0, 200),
+            });
+    }
+
+    #noteStandIn(told: Told): void {
+        if (told.kind !== "stand-in" && told.kind !== "package-stand-in") return;
+        const { standIn } = told;
+        const note = standInText(standIn);
+        if (this.#notes.size < MOST_NOTES) this.#notes.set(inEnglish(note), note);
+        if (!this.#authorsImages || this.#authorsImages.some(image => sameImage(image, standIn.asked))) return;
+        if (told.kind === "package-stand-in" || breaksPin(standIn)) this.#substitute ??= standIn;
     }
 }

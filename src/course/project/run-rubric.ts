@@ -3,10 +3,12 @@ import { isBusy } from "../../machine/busy";
 import type { Guest } from "../../machine/guest/guest";
 import { isSandboxBusy } from "../../machine/guest/sandbox-busy";
 import { abortable } from "../../shared/async/abort";
+import { standInText, type StandIn } from "../../shared/domain/missing-image";
 import { DrydockError, textWithAdviceOf } from "../../shared/errors";
 import { plainText } from "../../shared/text/plain-text";
 import { authored, msg, sentences, type Translatable } from "../../shared/i18n/message";
 import { inEnglish } from "../../shared/i18n/translate";
+import { REPLY_LIMIT } from "../checks/limits";
 import { textsOf } from "../checks/outcome";
 import { filesOf } from "../format/file-tree";
 import type { Lesson, Step } from "../format/lesson";
@@ -16,6 +18,7 @@ import { setScene, type SceneFailure, type SceneGuest } from "../runner/setup";
 import { createStepChecker } from "../runner/step-checker";
 import { WORKSPACE } from "../workspace/workspace";
 import { guardMachine } from "./escape-guard";
+import { idleProbeOf, IdleWatch } from "./idle-watch";
 import { RequestWatch } from "./request-watch";
 import type { ItemResult, RubricRun, ShownItem, ShownRun } from "./results";
 import { layIn, type ProjectFiles } from "./submitted-files";
@@ -76,12 +79,17 @@ export async function runRubric(
     const runAll = async (): Promise<void> => {
         await tester.setUp(lesson, files);
         await guardMachine(guest.agent, signal, onEscape);
+        // an item that passed on a substitute still lets those that need it run, so that staff see what they say
+        const outcomes: RubricRun["items"] = {};
         for (const step of testedItems(lesson)) {
             onItem?.(step, runOf({ ...items }).items);
             const item = step.revealed ?? step;
-            const found = blocked(item, lesson, items) ?? (await tester.test(item));
+            const found = blocked(item, lesson, outcomes) ?? (await tester.test(item));
             signal.throwIfAborted();
-            items[step.id] = titled(step, found);
+            outcomes[step.id] = found;
+            // images and containers stay, so a substitute puts every later pass in doubt too
+            const substitute = found.status === "passed" && requests.substitute;
+            items[step.id] = titled(step, substitute ? passedOn(substitute) : found);
         }
     };
     try {
@@ -109,6 +117,12 @@ function result(status: ItemResult["status"], text: Translatable, log = ""): Sho
     };
 }
 
+const passedOn = (substitute: StandIn): ShownItem =>
+    result(
+        "review",
+        sentences(standInText(substitute), msg("The test passed, but may fail with the version that was asked for.")),
+    );
+
 function blocked({ needs }: Step, { steps }: Lesson, items: RubricRun["items"]): ShownItem | undefined {
     const unmet = steps.filter(({ id }) => needs.includes(id) && items[id]?.status !== "passed");
     const failed = unmet.find(({ id }) => items[id]?.status !== "review");
@@ -134,7 +148,7 @@ class ItemTester {
     }
 
     /** The project's own setup sees the starter files, so no submission can make it fail. */
-    async setUp({ prepare, start }: Lesson, files: ProjectFiles): Promise<void> {
+    async setUp({ prepare, start, requires }: Lesson, files: ProjectFiles): Promise<void> {
         const { guest, signal } = this;
         await guest.engineReady(signal);
         if (prepare) await layIn(guest.agent, filesOf(start), signal);
@@ -149,20 +163,26 @@ class ItemTester {
                 msg("Its author can check it with `solve`."),
             );
         await layIn(guest.agent, files, signal);
+        this.requests.beginSubmission(requires.images);
         this.#checker.attach(guest);
     }
 
     async test(item: Step): Promise<ShownItem> {
         const began = performance.now();
-        const found = await this.#run(item);
+        const ended = new AbortController();
+        const idle = new IdleWatch(idleProbeOf(this.guest), () => this.requests.isDownloading, ended.signal);
+        const { timeout, ...found } = await this.#run(item).finally(() => ended.abort());
         if (found.status === "passed") this.requests.forgetMissingImage();
         if (found.status !== "failed") return found;
-        const isSlow = !this.native && performance.now() - began >= SLOW.milliseconds;
+        const { obstacle, substitute } = this.requests;
+        const isTooSlow = async (): Promise<boolean> =>
+            timeout === undefined
+                ? !this.native && performance.now() - began >= SLOW.milliseconds && (await this.#staysBusy())
+                : !idle.wasIdle(timeout);
         const doubt =
-            this.requests.obstacle ??
-            (isSlow && (await this.#staysBusy())
-                ? msg("The machine was still busy, so it may have been too slow.")
-                : undefined);
+            obstacle ??
+            (substitute && standInText(substitute)) ??
+            ((await isTooSlow()) ? msg("The machine was still busy, so it may have been too slow.") : undefined);
         return doubt
             ? result(
                   "review",
@@ -172,26 +192,31 @@ class ItemTester {
             : found;
     }
 
-    async #run(item: Step): Promise<ShownItem> {
+    /** `timeout`: the milliseconds for which it waited in vain, if it failed by that. */
+    async #run(item: Step): Promise<ShownItem & { timeout?: number | undefined }> {
         const failure = await this.#set(item.prepare);
         if (failure) {
-            const { act, message, text = message, output, hasExited } = failure;
+            const { act, message, text = message, output, hasExited, timeout } = failure;
             const what =
                 act.kind === "run"
                     ? msg("`{command}` failed.", { command: act.command })
                     : msg("{path} could not be written.", { path: act.path });
-            return result(hasExited ? "failed" : "review", sentences(what, text), output);
+            return { ...result(hasExited || timeout ? "failed" : "review", sentences(what, text), output), timeout };
         }
         const observed = { commands: [], answers: new Map<string, string>(), began: 0 };
         const results = await checkInTime(this.#checker.check, item, observed, {
             signal: this.signal,
             stopAtFailure: true,
         });
-        const first = results.find(one => one.result.status !== "pass")?.result;
+        const { result: first, milliseconds } = results.find(one => one.result.status !== "pass") ?? {};
         if (!first) return { status: "passed" };
-        if (first.status !== "fail") return result("review", textsOf(first).message);
-        const isOurs = first.code.endsWith(".timeout") || first.code === "script.cannot-start";
-        return result(isOurs ? "review" : "failed", textsOf(first).message, first.excerpt);
+        if (first.status !== "fail" || first.code === "script.cannot-start")
+            return result("review", textsOf(first).message, first.status === "fail" ? first.excerpt : "");
+        const timeouts: Record<string, number | undefined> = {
+            "http.timeout": REPLY_LIMIT,
+            "script.timeout": milliseconds,
+        };
+        return { ...result("failed", textsOf(first).message, first.excerpt), timeout: timeouts[first.code] };
     }
 
     async #set(scene: Scene | undefined): Promise<SceneFailure | undefined> {

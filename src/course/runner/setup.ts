@@ -27,6 +27,8 @@ export interface SceneFailure {
     output: string;
     /** The command ran to its end, so neither a timeout nor the machine is the cause. */
     hasExited?: true;
+    /** The milliseconds after which the command was given up. */
+    timeout?: number;
 }
 
 export interface SceneGuest {
@@ -73,6 +75,8 @@ export async function setScene(
                 act,
                 ...worded(textWithAdviceOf(thrown)),
                 output: "",
+                ...(thrown instanceof DrydockError &&
+                    thrown.code === "scene.timeout" && { timeout: COMMAND_MINUTES * 60_000 }),
             };
         }
     }

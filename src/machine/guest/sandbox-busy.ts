@@ -21,6 +21,9 @@ async function sample(agent: Pick<Agent, "exec">): Promise<{ at: number; used: n
     return { at: performance.now(), used: parseInt(stdout) / 1_000, working };
 }
 
+/** Whether a thread is runnable, or waits for the disk, at this moment. */
+export const hasWork = async (agent: Pick<Agent, "exec">): Promise<boolean> => (await sample(agent)).working;
+
 /** Whether the sandbox computes. Takes a second. Rejects if it has stopped. */
 export async function isSandboxBusy(agent: Pick<Agent, "exec">): Promise<boolean> {
     const before = await sample(agent);

@@ -62,7 +62,9 @@ export type Told =
     | { kind: "missing-image"; image: MissingImage }
     /** Another image answered in the place of the one asked for. */
     | { kind: "stand-in"; standIn: StandIn }
-    /** npm or pip installed another version than the one asked for. */
+    /** apt has failed for want of these packages or versions. */
+    | { kind: "missing-packages"; names: readonly string[] }
+    /** npm, pip or an installer got another version than the one asked for. */
     | { kind: "package-stand-in"; standIn: StandIn }
     /** Reported once or more; the last one counts. */
     | { kind: "registry"; act: RegistryAct }

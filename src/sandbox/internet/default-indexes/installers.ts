@@ -72,6 +72,9 @@ async function uvProgram(call: Call, program: string): Promise<Response> {
         .sort((a, b) => byNumber.compare(a.filename, b.filename));
     const wheel = wheels.find(({ filename }) => versionOf(filename) === searchParams.get("version")) ?? wheels.at(-1);
     if (!wheel) return refusal("uv is not in this sandbox.");
+    const [asked, answered] = [searchParams.get("version"), versionOf(wheel.filename)];
+    if (asked && asked !== answered)
+        call.tell({ kind: "package-stand-in", standIn: { asked: `uv==${asked}`, answered: `uv==${answered}` } });
     const response = await call.ask(wheel.url);
     if (!response.ok) return response;
     const filter = ({ name }: { name: string }) => name.endsWith(`.data/scripts/${program}`);

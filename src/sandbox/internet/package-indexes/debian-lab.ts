@@ -33,11 +33,9 @@ export function debianLab(bundle: Bundle): Hono<IndexEnv> {
     app.get("/lacking", async c => {
         const asked = (c.req.query("names") ?? "").split(",");
         const { packages, leftOut } = await index();
-        return c.text(
-            lackingWords(asked, packages, leftOut)
-                .map(line => `${line}\n`)
-                .join(""),
-        );
+        const lines = lackingWords(asked, packages, leftOut);
+        if (lines.length > 0) c.env.tell({ kind: "missing-packages", names: asked });
+        return c.text(lines.map(line => `${line}\n`).join(""));
     });
     app.on(["GET", "HEAD"], ["/debian/*", "/debian-security/*"], async c => {
         const known = await index();

@@ -68,7 +68,11 @@ export class Machines {
         return this.#native?.createMachine(needs) ?? createMachine(needs, from && { point: from.id });
     }
 
-    openTarget(lesson: Lesson, signal: AbortSignal): Promise<OpenTarget> {
+    openTarget(
+        lesson: Lesson,
+        signal: AbortSignal,
+        watch = (internet: Internet): Internet => internet,
+    ): Promise<OpenTarget> {
         const start: StartGuest = async options => {
             await abortable(this.packs.forVm(lesson), signal);
             this.#standIns.choose(false);
@@ -76,7 +80,7 @@ export class Machines {
             // not every wait of a proof takes the signal, but each ends with its machine
             signal.addEventListener("abort", () => void machine.stop());
             try {
-                const internet = this.#native ? undefined : this.#internet(memoryStorage());
+                const internet = this.#native ? undefined : watch(this.#internet(memoryStorage()));
                 return await openGuest(machine, { ...options, internet, signal });
             } catch (thrown) {
                 await machine.stop();

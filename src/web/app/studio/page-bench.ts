@@ -1,4 +1,5 @@
 /** The student's session and workbench, for a draft. Nothing of their files and progress is stored. */
+import { RequestWatch } from "../../../course/project/request-watch";
 import { runRubric } from "../../../course/project/run-rubric";
 import type { OpenTarget } from "../../../authoring/solver/guest-target";
 import type { Lesson } from "../../../course/format/lesson";
@@ -71,8 +72,11 @@ export class PageBench implements Bench {
             sandbox: this.session,
             webContainers: config.webContainers,
             testProject: async (project, files, options) => {
-                const target = await this.openTarget(project, options.signal);
-                return runRubric(project, files, target.guest(), options).finally(() => target.close());
+                const requests = new RequestWatch();
+                const target = await this.openTarget(project, options.signal, requests.watch);
+                return runRubric(project, files, target.guest(), { ...options, requests }).finally(() =>
+                    target.close(),
+                );
             },
         });
         this.workbench.start();
@@ -114,8 +118,8 @@ export class PageBench implements Bench {
         this.session.stop();
     }
 
-    openTarget(lesson: Lesson, signal: AbortSignal): Promise<OpenTarget> {
-        return this.machines.openTarget(lesson, signal);
+    openTarget(lesson: Lesson, signal: AbortSignal, watch?: RequestWatch["watch"]): Promise<OpenTarget> {
+        return this.machines.openTarget(lesson, signal, watch);
     }
 
     async #startMachine(lesson: Lesson, from?: Restored): Promise<Machine> {

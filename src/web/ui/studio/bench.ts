@@ -1,6 +1,7 @@
 import type { OpenTarget } from "../../../authoring/solver/guest-target";
 import type { Action } from "../../../authoring/studio/recording/take";
 import type { ExpectationResult } from "../../../course/checks/check";
+import type { ProvingOptions } from "../../../authoring/solver/proof";
 import type { Lesson, Step } from "../../../course/format/lesson";
 import type { Proposal } from "../../../course/proposals/propose";
 import type { Readable } from "../../../shared/state/store";
@@ -55,5 +56,5 @@ export interface Bench {
     resumeAsStudent(): Promise<void>;
     stop(): void;
     /** A fresh machine without terminals on the screen. */
-    openTarget(lesson: Lesson, signal: AbortSignal): Promise<OpenTarget>;
+    openTarget(lesson: Lesson, signal: AbortSignal, watch?: Parameters<ProvingOptions["open"]>[1]): Promise<OpenTarget>;
 }

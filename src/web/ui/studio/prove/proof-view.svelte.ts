@@ -102,7 +102,7 @@ export class ProofView {
                 lesson,
                 { runs, prose: true, reloads: false, verbose: false },
                 { progress, onStep, say: text => update({ log: proved.log + plainText(text) }) },
-                { signal, variants, classmate, open: one => this.bench.openTarget(one, signal) },
+                { signal, variants, classmate, open: (one, watch) => this.bench.openTarget(one, signal, watch) },
             );
             for (const report of prose) onStep(report, "text"); // a text without blocks needs no run
             update({ passed, copied: copied?.problem });
