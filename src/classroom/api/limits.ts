@@ -68,10 +68,24 @@ export const LIMITS = {
     recordingBytes: 20 << 20,
     /** One push to a repository, in bytes. */
     pushBytes: 20 << 20,
-    /** All pushes to a repository together, in bytes. */
-    repositoryBytes: 50 << 20,
+    /** A repository on the server's disk, in bytes. Each push is there twice: in the database and in git's cache. */
+    repositoryBytes: 100 << 20,
     /** To one repository. */
     pushes: 2_000,
+    /** Branches and tags of a repository. */
+    refs: 500,
+    /** The request of a fetch, unpacked, in bytes: about 20,000 commits that git has or wants. */
+    fetchBytes: 1 << 20,
+    /** A push keeps the time of git's first request if its upload begins within this time of the response. */
+    packingSeconds: 60,
+    /** For the body of git's request, and for the response to a fetch. */
+    transferSeconds: 300,
+    /** Pushes that a server stores at once. Further ones wait their turn, on disk. */
+    concurrentPushes: 4,
+    /** All pushes that are arriving or waiting, in bytes. */
+    queuedPushBytes: 2 ** 31,
+    /** A push that has waited longer for its turn is refused. */
+    queueSeconds: 600,
     /** Reusable ones, for one item. */
     comments: 100,
     commentsPerMark: 50,

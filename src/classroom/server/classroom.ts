@@ -155,10 +155,15 @@ export class Classroom {
             this.publishSettings();
         });
         const stopUptime = watchUptime(this);
-        this.repositories.clear();
+        const stopRepositories = this.repositories.start();
+        const stopDiskWatch = this.repositories.disk.problem.subscribe(problem => {
+            this.parts.tell(problem ? `${problem.message} ${problem.advice}` : "The class server takes pushes again.");
+            this.publishSettings();
+        });
         return () => {
             stopUptime();
-            this.repositories.clear();
+            stopDiskWatch();
+            stopRepositories();
             clearInterval(timer);
             clearInterval(flushing);
             void this.stepTimes.flush();
@@ -222,7 +227,10 @@ export class Classroom {
 
     settings(): Settings {
         const { verification, backups } = this.classes;
-        const problem = this.db.problem.state ?? (this.isMain ? backups.problem : undefined);
+        const problem =
+            this.db.problem.state ??
+            this.repositories.disk.problem.state ??
+            (this.isMain ? backups.problem : undefined);
         const dues = sectionDues(this.db);
         const verifying = verification?.onBoard(this);
         const courseChanges = this.catalog.changedTargets.length;

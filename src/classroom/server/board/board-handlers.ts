@@ -137,13 +137,13 @@ export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof
             deleteOrphans(room.db, teams);
             return { own, others: [...others, ...teams.flatMap(keysOf).filter(key => key.student !== student)] };
         });
-        room.repositories.clear();
         for (const key of changed.own) room.classes.verification?.consider(room, key);
         for (const key of changed.others) room.publishResult(key);
         if (deleted) void room.sandboxes?.end(deleted);
         room.presences.forget(student);
         room.live.notify(student);
         room.publishStudent(student);
+        await room.repositories.removeDeleted();
         try {
             eraseDeleted(room.db);
         } catch (thrown) {

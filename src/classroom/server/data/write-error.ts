@@ -16,12 +16,12 @@ export const isFull = (thrown: unknown): boolean =>
     ["ENOSPC", "EDQUOT", "class.disk-full"].includes((thrown as NodeJS.ErrnoException | undefined)?.code ?? "");
 
 /** A failed write has taken whatever space there was, so a small one fails too. */
-export function hasNoSpace(folder: string): boolean {
+export function hasNoSpace(folder: string, bytes = 256 << 10): boolean {
     // Node's recursive mkdir reports a full disk as ENOENT, and leaves no folder to probe
-    if (!existsSync(folder) && dirname(folder) !== folder) return hasNoSpace(dirname(folder));
+    if (!existsSync(folder) && dirname(folder) !== folder) return hasNoSpace(dirname(folder), bytes);
     const probe = join(folder, "space-probe");
     try {
-        writeFileSync(probe, Buffer.alloc(256 << 10));
+        writeFileSync(probe, Buffer.alloc(bytes));
         return false;
     } catch (thrown) {
         return isFull(thrown);

@@ -11,6 +11,7 @@ import { DrydockError } from "../../../shared/errors";
 import { HISTORY_FORMAT } from "../../../course/practice/history";
 import { noProgress } from "../../../course/runner/progress/progress";
 import type { VersionProgress } from "../../../shared/storage/stores";
+import { isBeyondLimits } from "../../git/commit-files";
 import { ADJUSTMENTS_FILE, writeAdjustments, type BoardEvidence } from "../../grades/adjustments";
 import type { LatePolicy } from "../../grades/marking/lateness";
 import { HAND_IN_ENDING, NAME_LIMIT, writeHandIn, type HandedLesson, type HandIn } from "../../hand-in/hand-in";
@@ -26,9 +27,13 @@ import { loadArrivals, loadRecordings } from "../data/recordings";
 import { allStudents } from "../data/students";
 import { loadTranscript } from "../data/transcripts";
 import { countedPasses, countsUnverified } from "../data/counted-passes";
+import { isFull } from "../data/write-error";
 import { evidenceOf } from "../evidence";
 import { beginDownload, writePieces } from "../http/respond";
 import { loadHistory } from "../practice/histories";
+import { submissionOf } from "../projects/data/submissions";
+import { teamOf } from "../projects/data/teams";
+import { refusal } from "../refusal";
 import { namedFlags } from "./named-flags";
 
 interface Selection {
@@ -59,35 +64,69 @@ export function handedLesson(db: ClassDatabase, student: number, lesson: Catalog
     };
 }
 
+/** `leftOut`: why it has no files although there are some. */
+type ExportedLesson = HandedLesson & { leftOut?: string };
+
 /** A project's has the submitted files, and the claim that `submittedEvidence` makes for them. */
 async function exportedLesson(
     { db, repositories }: Classroom,
     student: number,
     lesson: CatalogLesson,
     [claimed]: readonly VersionProgress[],
-): Promise<HandedLesson> {
+): Promise<ExportedLesson> {
     const handed = handedLesson(db, student, lesson);
     if (!lesson.project) return handed;
     const { submission } = assessedWork(db, student, lesson);
-    // Marking says why files are beyond the limits, and one team must not stop the export
-    const files = submission && (await repositories.filesOf(submission).then(readSelection, () => undefined));
-    return { ...handed, progress: { ...noProgress(lesson), ...claimed }, files: files ?? new Map() };
+    const empty = { ...handed, progress: { ...noProgress(lesson), ...claimed }, files: new Map() };
+    if (!submission) return empty;
+    try {
+        return { ...empty, files: await readSelection(await repositories.filesOf(submission)) };
+    } catch (thrown) {
+        // one team's commit must not stop the export, but a failure of the server must
+        if (!isBeyondLimits(thrown)) throw thrown;
+        const advice = `So the hand-in has no files. They are in commit ${submission.commit} of the team's repository.`;
+        return { ...empty, leftOut: `${thrown.message} ${advice}\n` };
+    }
 }
 
 const FILES_LEFT_OUT =
     "This student's workspace is too large for a hand-in, so the hand-in has no files. The board's Files tab has them.\n";
 
 /** By the ending of their names. One student's large workspace must not stop the export of the class. */
-async function filesOf(head: Omit<HandIn, "lessons">, lesson: HandedLesson): Promise<[string, Uint8Array][]> {
+async function filesOf(
+    head: Omit<HandIn, "lessons">,
+    { leftOut, ...lesson }: ExportedLesson,
+): Promise<[string, Uint8Array][]> {
     try {
-        return [[HAND_IN_ENDING, await writeHandIn({ ...head, lessons: [lesson] })]];
+        const handIn: [string, Uint8Array] = [HAND_IN_ENDING, await writeHandIn({ ...head, lessons: [lesson] })];
+        return leftOut === undefined ? [handIn] : [handIn, ["-files-left-out.txt", encodeText(leftOut)]];
     } catch (thrown) {
-        if (!(thrown instanceof DrydockError) || thrown.code !== "hand-in.too-large") throw thrown;
-        return [
-            [HAND_IN_ENDING, await writeHandIn({ ...head, lessons: [{ ...lesson, files: new Map() }] })],
-            ["-files-left-out.txt", encodeText(FILES_LEFT_OUT)],
-        ];
+        if (!(thrown instanceof DrydockError) || thrown.code !== "hand-in.too-large" || leftOut) throw thrown;
+        return filesOf(head, { ...lesson, files: new Map(), leftOut: FILES_LEFT_OUT });
     }
+}
+
+const lessonsToExport = ({ db, catalog }: Classroom, student: number, { lessons }: Selection): CatalogLesson[] =>
+    begunLessons(db, catalog, student).filter(({ id }) => !lessons || lessons.some(one => one.id === id));
+
+/** Before the download begins, a failure can still be explained. Later it can only break the download off. */
+async function openRepositories(room: Classroom, selection: Selection): Promise<void> {
+    const { db, repositories } = room;
+    const students = selection.student === undefined ? allStudents(db).map(({ id }) => id) : [selection.student];
+    for (const student of students)
+        for (const lesson of lessonsToExport(room, student, selection)) {
+            const submission = lesson.project && submissionOf(db, teamOf(db, { student, lesson: lesson.id }));
+            if (!submission) continue;
+            await repositories.open(submission.repository).catch((thrown: unknown) => {
+                throw isFull(thrown)
+                    ? refusal(
+                          "class.disk-full",
+                          "The class server's disk is full, so the projects' files cannot be exported.",
+                          "Free some space on it, or export only lessons that are not projects.",
+                      )
+                    : thrown;
+            });
+        }
 }
 
 async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Uint8Array> {
@@ -109,8 +148,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
         const listed = roster?.students.get(entry ?? "");
         // as on the roster, so that `grades` finds a student who was renamed on the board
         const student = { name: listed?.name.slice(0, NAME_LIMIT) ?? name, id: listed?.ids[0] ?? "" };
-        for (const lesson of begunLessons(db, catalog, id)) {
-            if (selection.lessons && !selection.lessons.some(one => one.id === lesson.id)) continue;
+        for (const lesson of lessonsToExport(room, id, selection)) {
             const evidence = evidenceOf(db, id, lesson);
             const { verdicts, received, due, overrides, decisions } = evidence;
             const accepted = [...evidence.accepted];
@@ -176,6 +214,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
 }
 
 export async function sendHandIns(room: Classroom, response: ServerResponse, selection: Selection): Promise<void> {
+    await openRepositories(room, selection);
     beginDownload(response, "hand-ins.zip", "application/zip");
     await writePieces(response, zipped(room, selection));
     response.end();

@@ -8,6 +8,7 @@ export function sendHealth(classes: Classes, response: ServerResponse): void {
     const fatal = classes.all().flatMap(({ db }) => db.problem.state?.code ?? []);
     const others = Object.entries({
         "class.backup-failed": classes.backups.problem,
+        "class.pushes-failed": classes.all().some(({ repositories }) => repositories.disk.problem.state),
         "class.verification-failed": classes.verification?.problem,
         "class.sandboxes-failed": classes.main.sandboxes?.onBoard().problem,
     }).flatMap(([code, problem]) => (problem ? code : []));

@@ -3,14 +3,12 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream as NodeStream } from "node:stream/web";
-import { promisify } from "node:util";
-import { gunzip } from "node:zlib";
 import { filesOf } from "../../../course/format/file-tree";
 import { GIT_PATH } from "../../../shared/domain/class-git";
-import { DrydockError, messageOf } from "../../../shared/errors";
+import type { Stop } from "../../../shared/async/lifetime";
+import type { DrydockError } from "../../../shared/errors";
 import { LIMITS } from "../../api/limits";
 import { WAITING } from "../../api/waiting";
-import { REFUSALS, type RefusalCode } from "../../api/refusals";
 import { ISOLATED, startGit } from "../../git/run-git";
 import { requireVisible } from "../board/viewer";
 import type { Classes } from "../classes";
@@ -20,19 +18,31 @@ import { Allowances } from "../http/allowances";
 import { refusal } from "../refusal";
 import { addRepository, repositoryOf } from "./data/repositories";
 import { keysOf, teamOf, type Team } from "./data/teams";
-import { seedFrom, serviceCommand } from "./git-store";
+import { serviceCommand } from "./git/bare-repository";
+import { explain } from "./git/explain";
+import { fatalError, gitResponse, isProbe, packet, pushResponse, rejection, withNotes } from "./git/protocol";
+import { Bodies } from "./git/bodies";
+import { seedFrom } from "./git/seed";
 
 const ADDRESS =
     /^(?:~(?<classId>\w+)\/(?<member>\d{1,9})\/)?(?<lesson>[@a-z0-9/-]{1,200})\.git\/(?<action>info\/refs|git-(?:upload|receive)-pack)$/;
-
-/** For a request's body, and for a response. */
-const TRANSFER_MILLISECONDS = 5 * 60_000;
 
 interface Caller {
     room: Classroom;
     /** For staff, the one whom the address names. */
     student: number;
     isStaff: boolean;
+}
+
+/** Whoever makes a response to it calls `release` when that is complete. */
+interface Admitted extends Caller {
+    request: Request;
+    team: Team;
+    repository: number;
+    began: number;
+    /** Throws if the caller may no longer use the repository. */
+    authorize: () => void;
+    release: Stop;
 }
 
 const noRepository = (): DrydockError =>
@@ -47,34 +57,9 @@ function secretOf({ headers }: Request): string {
         : value;
 }
 
-async function bodyOf({ body, headers }: Request, limit: number): Promise<Buffer> {
-    const tooLarge = (): DrydockError =>
-        refusal(
-            "class.too-large",
-            `A push can have at most ${LIMITS.pushBytes >> 20} MB.`,
-            "Take large files out of the commits that you have not pushed.",
-        );
-    const chunks: Uint8Array[] = [];
-    let size = 0;
-    // an oversized body is read to its end, or git would report a broken connection instead
-    const write = (chunk: Uint8Array): void => void ((size += chunk.byteLength) <= limit && chunks.push(chunk));
-    await body
-        ?.pipeTo(new WritableStream({ write }), { signal: AbortSignal.timeout(TRANSFER_MILLISECONDS) })
-        .catch(() => {
-            throw refusal("class.too-slow", "The request did not arrive in time.", "Check the network connection.");
-        });
-    if (size > limit) throw tooLarge();
-    if (headers.get("content-encoding") !== "gzip") return Buffer.concat(chunks);
-    return promisify(gunzip)(Buffer.concat(chunks), { maxOutputLength: limit }).catch(() => Promise.reject(tooLarge()));
-}
-
-const packet = (text: string): string => (Buffer.byteLength(text) + 4).toString(16).padStart(4, "0") + text;
-
-const gitResponse = (body: Uint8Array<ArrayBuffer> | ReadableStream | string, type: string): Response =>
-    new Response(body, { headers: { "content-type": `application/x-git-${type}` } });
-
 export class GitEndpoint {
     readonly #allowances = new Allowances();
+    readonly #bodies = new Bodies();
 
     constructor(
         private readonly classes: Classes,
@@ -102,18 +87,10 @@ export class GitEndpoint {
         try {
             return await this.#serve(request);
         } catch (thrown) {
-            if (!(thrown instanceof DrydockError) || !Object.hasOwn(REFUSALS, thrown.code)) {
-                this.tell(
-                    `${JSON.stringify(new URL(request.url).pathname)} failed: ${JSON.stringify(messageOf(thrown))}`,
-                );
-                return new Response("The class server failed. Its terminal says why.\n", { status: 500 });
-            }
-            const text = `${thrown.message} ${thrown.advice}\n`;
-            const status = REFUSALS[thrown.code as RefusalCode];
-            // of a failed push, git shows nothing but the protocol's own error channel
+            const { text, status } = this.#explain(request, thrown);
             if (status !== 401 && request.method === "POST" && request.url.endsWith("/git-receive-pack"))
-                return gitResponse(`${packet(`\x03${text}`)}0000`, "receive-pack-result");
-            return new Response(text, {
+                return gitResponse(fatalError(text), "receive-pack-result");
+            return new Response(`${text}\n`, {
                 status,
                 headers:
                     status === 401 && !request.headers.has("sec-fetch-site")
@@ -139,45 +116,82 @@ export class GitEndpoint {
                 "Staff cannot push to a student's repository.",
                 "Write a comment under Marking.",
             );
-        const isPush = !isListing && service === "receive-pack";
-        const limit = isListing ? 0 : isPush ? LIMITS.pushBytes : LIMITS.saveBytes;
-        const size = Math.min(limit, Number(request.headers.get("content-length") ?? limit) || limit);
-        const release = this.#allowances.admit(`${room.id} ${isStaff ? "staff" : student}`, size, room.now());
-        let ended: Promise<unknown> = Promise.resolve();
+        const began = room.now();
+        const release = this.#allowances.admit(`${room.id} ${isStaff ? "staff" : student}`, 0, began);
         try {
-            const input = await bodyOf(request, size);
-            const at = room.now();
-            // the instructor may have moved or reset the student while the body arrived
-            this.#callerOf(secretOf(request), address);
             const team = teamOf(room.db, { student, lesson: address.lesson! });
             const repository = await this.#repositoryOf(caller, team);
-            if (isPush) {
-                // before a large push, git sends an empty one to try the password
-                const output =
-                    input.toString("latin1", 0, 5) === "0000"
-                        ? Buffer.alloc(0)
-                        : await room.repositories.receive(repository, { student, at, request: input });
-                for (const key of keysOf(team)) room.publishResult(key);
-                return gitResponse(new Uint8Array(output), "receive-pack-result");
-            }
+            // the instructor may move or reset the student while the request arrives or waits
+            const authorize = (): void => {
+                this.#callerOf(secretOf(request), address);
+                if (repositoryOf(room.db, teamOf(room.db, { student, lesson: team.lesson })) !== repository)
+                    throw refusal("class.outdated", "Your team has changed.", "Pull, and try again.");
+            };
+            const admitted = { ...caller, request, team, repository, began, authorize, release };
+            return await (service === "receive-pack" && !isListing
+                ? this.#push(admitted)
+                : this.#read(admitted, service));
+        } catch (thrown) {
+            release();
+            throw thrown;
+        }
+    }
+
+    /** A listing of refs, or a fetch. */
+    async #read(admitted: Admitted, service: string): Promise<Response> {
+        const { room, student, request, repository, began, authorize, release } = admitted;
+        const isListing = request.method === "GET";
+        const listed =
+            service === "receive-pack" ? room.repositories.pushes.announce(repository, student, began) : undefined;
+        try {
+            const folder = await room.repositories.open(repository);
+            const input = await this.#bodies.read(request);
+            authorize();
             const isVersion2 = service === "upload-pack" && request.headers.get("git-protocol") === "version=2";
-            const command = serviceCommand(
-                service,
-                await room.repositories.open(repository),
-                ...(isListing ? ["--advertise-refs"] : []),
-            );
+            const command = serviceCommand(service, folder, ...(isListing ? ["--advertise-refs"] : []));
             const env = { ...ISOLATED, ...(isVersion2 && { GIT_PROTOCOL: "version=2" }) };
-            const git = await startGit(command, { input, env, milliseconds: TRANSFER_MILLISECONDS });
+            const git = await startGit(command, { input, env, milliseconds: LIMITS.transferSeconds * 1_000 });
             git.stderr.resume();
-            ended = new Promise(resolve => git.once("close", resolve));
-            if (isListing && !isVersion2) git.stdout.unshift(`${packet(`# service=git-${service}\n`)}0000`);
+            git.once("close", release);
+            if (isListing && !isVersion2) git.stdout.unshift(`${packet(`# service=git-${service}\n`).toString()}0000`);
             return gitResponse(
                 Readable.toWeb(git.stdout) as ReadableStream,
                 `${service}-${isListing ? "advertisement" : "result"}`,
             );
         } finally {
-            void ended.then(release);
+            listed?.(room.now());
         }
+    }
+
+    /** The push is stored even if its client leaves while it waits. */
+    async #push({ room, student, request, team, repository, began, authorize, release }: Admitted): Promise<Response> {
+        const { repositories } = room;
+        const pending = repositories.pushes.begin(repository, student, began);
+        const upload = await this.#bodies.spool(request, repositories.spoolFile());
+        const store = async (): Promise<Buffer> => {
+            if (isProbe(upload.head)) return Buffer.alloc(0);
+            pending.confirm();
+            try {
+                const push = { student, at: pending.at, upload, authorize };
+                const { response, notes } = await repositories.receive(repository, push);
+                for (const key of keysOf(team)) room.publishResult(key);
+                return withNotes(upload.head, response, notes);
+            } catch (thrown) {
+                return rejection(upload.head, this.#explain(request, thrown).text);
+            }
+        };
+        const stored = store().finally(() => {
+            pending.end();
+            release();
+            return upload.discard();
+        });
+        return pushResponse(upload.head, stored);
+    }
+
+    #explain({ url }: Request, thrown: unknown): { text: string; status: number } {
+        return explain(thrown, why =>
+            this.tell(`${JSON.stringify(new URL(url).pathname)} failed: ${JSON.stringify(why)}`),
+        );
     }
 
     #callerOf(secret: string, { classId, member }: Partial<Record<string, string>>): Caller {

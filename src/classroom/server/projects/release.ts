@@ -11,6 +11,7 @@ import { evidenceOf } from "../evidence";
 import { refusal } from "../refusal";
 import { assessedWork, teamIn } from "./assessed-work";
 import { isLocked, isTeamReleased, release, setResultsSeen, termsOf, withdraw } from "./data/releases";
+import { repositoryOf } from "./data/repositories";
 import { keysOf, type Team } from "./data/teams";
 
 function setReleased(room: Classroom, team: Team, released: boolean, { name: by }: Staff): void {
@@ -24,13 +25,15 @@ function setReleased(room: Classroom, team: Team, released: boolean, { name: by 
 /** "empty": there is nothing to release. */
 function readiness(room: Classroom, lesson: CatalogLesson, team: Team): "ready" | "empty" | "held" | "not-due" {
     const { db } = room;
+    const { due } = termsOf(db, team);
+    if (due !== null && room.repositories.pushes.hasOnTime(repositoryOf(db, team), due, room.now())) return "not-due";
     const { submission, assessment } = assessedWork(db, team.members[0]!, lesson);
     const isHeld = team.members.some(
         student => markLesson(lesson, evidenceOf(db, student, lesson), { late: "count" }).held,
     );
     if (!isHeld && !submission && Object.keys(assessment.marks).length === 0) return "empty";
     // their work may be a draft, and they could still use the results
-    if ((termsOf(db, team).due ?? -Infinity) >= room.now()) return "not-due";
+    if ((due ?? -Infinity) >= room.now()) return "not-due";
     return isHeld ? "held" : "ready";
 }
 

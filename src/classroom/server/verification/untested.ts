@@ -3,7 +3,7 @@ import { untestable } from "../../grades/marking/assessment";
 import { mustRun, type Conditions } from "../../grades/marking/runs";
 import type { ProjectFiles } from "../../../course/project/submitted-files";
 import { readSelection } from "../../../course/workspace/transfer/incoming";
-import { DrydockError } from "../../../shared/errors";
+import { isBeyondLimits } from "../../git/commit-files";
 import { markingOf } from "../assignments/course-outline";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
@@ -59,7 +59,7 @@ export async function testSubmission(
         async selection => test(await readSelection(selection)),
         (thrown: unknown): Tested => {
             // files beyond the limits are so every time
-            if (!(thrown instanceof DrydockError) || thrown.code === "git.missing") throw thrown;
+            if (!isBeyondLimits(thrown)) throw thrown;
             return {
                 run: untestable(lesson, thrown.message),
                 fingerprint: [],

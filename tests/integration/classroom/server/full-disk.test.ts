@@ -1,13 +1,26 @@
 /** Classes on a small file system that is really full. */
 import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { appendFileSync, mkdirSync, readdirSync, rmSync, statfsSync, statSync, truncateSync } from "node:fs";
+import {
+    appendFileSync,
+    mkdirSync,
+    readdirSync,
+    rmSync,
+    statfsSync,
+    statSync,
+    truncateSync,
+    writeFileSync,
+} from "node:fs";
 import { join as path } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { ISOLATED } from "../../../../src/classroom/git/run-git";
 import { migrations } from "../../../../src/classroom/server/data/schema";
+import { commit, git } from "../../../class/project-course";
 import { gradebookOf, releasedAnswers, unpackClass, versionIn } from "../../../class/released-class";
 import { PORTS as lesson } from "../../../class/small-site";
 import { clientOf, join, progressIn, type Joined } from "../../../class/students";
+import { cloneFor, options, push, submitted } from "../../../unit/classroom/server/projects/project-class";
 import { openClass, temporaryFolder, type TestClass } from "../../../unit/classroom/server/test-class";
 
 const SIZE = 8 << 20;
@@ -15,10 +28,10 @@ const INODES = 100;
 const slowly = { timeout: 60_000 };
 
 /** A tmpfs in the mount namespace of a process that waits. */
-async function smallDisk() {
+async function smallDisk(inodes = INODES) {
     const mountPoint = temporaryFolder();
     mkdirSync(path(mountPoint, "class")); // realpath looks here, outside the namespace
-    const mount = `mount -t tmpfs -o size=${SIZE},nr_inodes=${INODES} tmpfs "$0" && echo && exec cat`;
+    const mount = `mount -t tmpfs -o size=${SIZE},nr_inodes=${inodes} tmpfs "$0" && echo && exec cat`;
     const holder = spawn("unshare", ["--map-root-user", "--mount", "sh", "-c", mount, mountPoint], {
         stdio: ["pipe", "pipe", "inherit"],
     });
@@ -28,6 +41,15 @@ async function smallDisk() {
     const filler = path(top, "filler");
     return {
         data: path(top, "class"),
+        /** git resolves its paths, which leads out of /proc, so the server's git must run in the namespace. */
+        shareWithGit() {
+            const [bin, { PATH }] = [temporaryFolder(), ISOLATED];
+            const enter = `nsenter --target ${holder.pid} --user --mount --preserve-credentials`;
+            const script = `#!/bin/bash\nPATH="${PATH!}" exec ${enter} git "\${@#/proc/${holder.pid}/root}"\n`;
+            writeFileSync(path(bin, "git"), script, { mode: 0o755 });
+            ISOLATED.PATH = bin;
+            onTestFinished(() => void (ISOLATED.PATH = PATH));
+        },
         fill(leave = 0) {
             expect(() => appendFileSync(filler, Buffer.alloc(SIZE + 1))).toThrow("ENOSPC");
             truncateSync(filler, statSync(filler).size - leave);
@@ -168,3 +190,33 @@ test("a backups folder that cannot be made, as on a full ext4, is reported as a 
     disk.useUpInodes(3);
     await expectReadOnly(await openClass({ data }), releasedAnswers("b6f5b185").token);
 });
+
+test.each([0, 1.5])(
+    "with %d MB free, git says why a push fails, staff are told, and no export lacks a project's files",
+    async megabytes => {
+        const disk = await smallDisk(10 * INODES);
+        disk.shareWithGit();
+        const first = await openClass({ ...options, data: disk.data });
+        const ada = await join(first, "Ada");
+        const folder = await cloneFor(first, ada);
+        const id = await push(folder, { small: randomBytes(500 << 10) });
+        await commit(folder, { large: randomBytes(1 << 20) });
+        disk.fill(megabytes * 2 ** 20);
+        await expect(git(folder, ["push"])).rejects.toThrow(
+            /remote: The class server's disk is full\. Tell your instructor[^]*remote rejected/,
+        );
+        const advice = new RegExp(`disk is full, so pushes fail.* for ${disk.data}`);
+        expect(await problemOf(first)).toMatch(advice);
+        expect(first.told).toContainEqual(expect.stringMatching(advice));
+        expect((await submitted(ada))!.commit).toBe(id);
+        await first.close();
+
+        disk.fill(megabytes * (256 << 10));
+        const second = await first.restart(options);
+        await expect(second.instructor.download("board/hand-ins", {})).rejects.toThrow("cannot be exported");
+        disk.free();
+        expect((await second.instructor.download("board/hand-ins", {})).content.size).toBeGreaterThan(500 << 10);
+        await expect.poll(() => problemOf(second), slowly).toBeNull();
+    },
+    120_000,
+);

@@ -62,8 +62,13 @@ export function* requestsOf(db: ClassDatabase, repository: number): Generator<Ui
         yield db.get<{ request: Uint8Array }>("SELECT request FROM pushes WHERE id = ?", id)!.request;
 }
 
+/** `bytes`: in the database, with the first commit. */
 export const usageOf = (db: ClassDatabase, repository: number): { pushes: number; bytes: number } =>
-    db.get("SELECT count(*) AS pushes, total(size) AS bytes FROM pushes WHERE repository = ?", repository)!;
+    db.get(
+        `SELECT count(*) AS pushes, total(size) + (SELECT length(seed) FROM repositories WHERE id = ?1) AS bytes
+        FROM pushes WHERE repository = ?1`,
+        repository,
+    )!;
 
 export function addPush(db: ClassDatabase, repository: number, { student, at, head, commits, request }: Push): void {
     const listed = JSON.stringify(commits);

@@ -32,7 +32,7 @@ export const verifier: Verifier = {
 export const ROSTER = "Name,Email,Group\nAda A,a@example.org,Red\nBen B,b@example.org,Red\nCem C,c@example.org,\n";
 export const options = { verifier, server: { courses: servedProject } };
 
-export async function cloneFor({ url }: TestClass, { client }: Pick<Joined, "client">): Promise<string> {
+export async function cloneFor({ url }: Pick<TestClass, "url">, { client }: Pick<Joined, "client">): Promise<string> {
     const folder = temporaryFolder();
     const { password } = await client.call("git-password", {});
     await git(folder, ["clone", withPassword(laptopRemote(url, PROJECT), password), "."]);
