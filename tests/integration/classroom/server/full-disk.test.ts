@@ -15,6 +15,7 @@ import {
 import { join as path } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { ISOLATED } from "../../../../src/classroom/git/run-git";
+import { databaseBytes } from "../../../../src/classroom/server/data/database-file";
 import { migrations } from "../../../../src/classroom/server/data/schema";
 import { commit, git } from "../../../class/project-course";
 import { gradebookOf, releasedAnswers, unpackClass, versionIn } from "../../../class/released-class";
@@ -157,7 +158,7 @@ test("a backup does not take the space that the class needs", async () => {
     disk.fill(Math.ceil(1.5 * statSync(path(disk.data, "class.sqlite")).size));
     const before = disk.available();
     await expect(room.instructor.call("board/backup", {})).rejects.toMatchObject({
-        advice: `Free at least 11 MB for ${path(disk.data, "backups")}.`,
+        advice: `Free at least ${10 + Math.ceil((2 * databaseBytes(disk.data)) / 1e6)} MB for ${path(disk.data, "backups")}.`,
     });
     expect(disk.available()).toBe(before);
     await join(room, "Ada");
