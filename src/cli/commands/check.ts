@@ -6,7 +6,7 @@ import { folderEntries } from "../../classroom/grades/projects/entries";
 import { lessonInPackage, readCatalog } from "../../classroom/verify/catalog";
 import { testProject } from "../../classroom/verify/test-project";
 import { checkKinds } from "../../course/checks/registry";
-import type { Lesson } from "../../course/format/lesson";
+import type { Lesson, Step } from "../../course/format/lesson";
 import { lessonPath } from "../../course/format/lesson-address";
 import { readPacked } from "../../course/format/packaging/packed-course";
 import { unpackLesson } from "../../course/format/packaging/unpack-lesson";
@@ -73,7 +73,7 @@ ${mirrorHelp}`,
 
         await ensurePacks(packsOfLesson(lesson));
         const mirror = await openMirror(mirrored);
-        const onItem = ({ title }: { title: string }): void => console.error(`Testing: ${title}`);
+        const onItem = (item: Step): void => console.error(`Testing: ${(item.revealed ?? item).title}`);
         const run = await withFrozenCourses(course ? [await readFrozen(course)] : [], () =>
             testProject(lesson, files, { mirror, buildPack, milliseconds, onItem }),
         ).finally(() => mirror?.close());

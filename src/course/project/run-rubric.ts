@@ -123,8 +123,11 @@ const passedOn = (substitute: StandIn): ShownItem =>
         sentences(standInText(substitute), msg("The test passed, but may fail with the version that was asked for.")),
     );
 
-function blocked({ needs }: Step, { steps }: Lesson, items: RubricRun["items"]): ShownItem | undefined {
-    const unmet = steps.filter(({ id }) => needs.includes(id) && items[id]?.status !== "passed");
+/** The result of an item that cannot run. It names a hidden item by the title that the feedback gives it. */
+export function blocked({ needs }: Step, { steps }: Lesson, items: RubricRun["items"]): ShownItem | undefined {
+    const unmet = steps
+        .map(step => step.revealed ?? step)
+        .filter(({ id }) => needs.includes(id) && items[id]?.status !== "passed");
     const failed = unmet.find(({ id }) => items[id]?.status !== "review");
     if (failed)
         return result("not-run", msg('It needs "{item}", which did not pass.', { item: authored(failed.title) }));
