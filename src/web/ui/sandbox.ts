@@ -2,6 +2,7 @@
  * The running sandbox as the interface sees it: machine, agent, engine client, files and preview as one object with one
  * state. `web/app/session/session.ts` builds it from the real parts, the component tests from plain objects.
  */
+import type { ExecOptions, ExecResult } from "../../machine/agent/agent";
 import type { Shell, ShellMemory } from "../../machine/agent/shell";
 import type { DrydockError } from "../../shared/errors";
 import type { Feed, Readable } from "../../shared/state/store";
@@ -97,6 +98,8 @@ export interface Sandbox extends Readable<SandboxState> {
         options: { terminal: number; columns: number; rows: number; signal?: AbortSignal },
         memory: ShellMemory,
     ): Promise<TerminalShell | undefined>;
+    /** Runs a program outside the terminals, once the workspace's files are in the machine. Rejects as `Agent.exec` does. */
+    exec(argv: string[], options?: ExecOptions): Promise<ExecResult>;
     /** Call before the student acts. Resolves when background work has stopped. */
     giveWay(): Promise<void>;
     /** Starts a fresh machine and keeps the files. */

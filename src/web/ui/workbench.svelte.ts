@@ -191,6 +191,8 @@ export class Workbench {
         return this.#desk.opened.workspace.list();
     }
 
+    readonly exec: Sandbox["exec"] = (argv, options) => this.#sandbox.exec(argv, options);
+
     /** The part of the course that the lesson is in. */
     get part(): LessonName | undefined {
         return this.#named(this.#desk.opened.part);

@@ -63,7 +63,7 @@ test("two students push and resolve a conflict, an assistant marks the report, a
         await teacher.getByLabel("All 2 shown").check();
         await teacher.getByLabel("Move to team").fill("Red");
         await press(teacher, "Move 2 students");
-        await shows(bens, "Repository of Red");
+        await shows(bens, "Submission of Red");
         await teacher.keyboard.press("Escape");
     });
 
@@ -77,21 +77,27 @@ test("two students push and resolve a conflict, an assistant marks the report, a
         await git(laptop, ["push"]);
     });
 
-    await step("Ada clones in the tab, and resolves a conflict", async () => {
-        await ada.ready();
-        await press(tab, "Clone into the workspace");
-        expect((await ada.commandEnd()).code, await ada.terminalText()).toBe(0);
+    await step("Ada hands in without a clone, from a busy terminal, and resolves a conflict", async () => {
         await commit(laptop, { "REPORT.md": "# By Ben\n" });
         await git(laptop, ["push"]);
-        await succeeds("echo '# By Ada' > REPORT.md; git add -A; git commit -qm Report");
-        expect((await ada.type("git push -q")).code).toBe(1);
-        expect((await ada.type("git pull -q")).code).toBe(1);
-        await succeeds(
-            "grep -c '^<<<<' REPORT.md && printf '# By Ada and Ben\\n\\nIt is small.\\n' > REPORT.md && git commit -qam Merge && git push -q",
-        );
+        await ada.ready();
+        await succeeds("echo '# By Ada' > REPORT.md; mkdir node_modules; touch node_modules/a.js; cd /tmp");
+        await tab.keyboard.type("echo busy$?; sleep infinity\n");
+        await expect.poll(() => ada.terminalText()).toContain("busy0");
+        await press(tab, "Hand in");
+        await shows(tab, "Your changes conflict with others on the class server, in REPORT.md.");
+        await ada.writeFile("REPORT.md", "# By Ada and Ben\n\nIt is small.\n");
+        await press(tab, "Hand in");
+        await press(tab, "Yes, continue");
+        await shows(tab, "Handed in.");
+        expect(await ada.terminalText()).toContain("git push origin main");
         await git(laptop, ["pull", "--ff-only"]);
-        await shows(tab, (await git(laptop, ["rev-parse", "HEAD"])).slice(0, 7));
+        const head = (await git(laptop, ["rev-parse", "HEAD"])).slice(0, 7);
+        await shows(tab, `The class server confirms that ${head} is your submission.`);
+        await shows(bens, new RegExp(`Submitted: ${head}, .*Ada submitted it`, "s"));
+        expect(await git(laptop, ["diff", "--name-only", "starter"])).toBe("Dockerfile\nREPORT.md");
         expect(await tab.getByRole("treeitem").allInnerTexts()).not.toContain(".git");
+        await ada.skipEnded();
     });
 
     await step("her run of all tests goes by her files alone", async () => {
@@ -104,6 +110,25 @@ test("two students push and resolve a conflict, an assistant marks the report, a
         await tab.reload();
         await shows(tab, "20 of 60 tested points");
     });
+
+    await step(
+        "after the reload and the due date, she sees what a hand-in costs, and keeps the submission",
+        async () => {
+            const { instructor } = lms.server;
+            await instructor.call("board/project-settings", { lesson: PROJECT, latePercent: 10, isIndividual: false });
+            await instructor.call("board/assign", { lesson: PROJECT, due: Date.now() });
+            await press(tab, "Hand in");
+            const question = tab.getByRole("alertdialog");
+            await shows(question, "That is 1 day late, and costs 10 % of your points.");
+            await press(question, "Cancel");
+            await shows(tab, "Nothing was handed in.");
+            await bens.goto(new URL("#/", bens.url()).href);
+            await bens
+                .getByRole("list", { name: "Assigned lessons" })
+                .getByText("submitted", { exact: true })
+                .waitFor();
+        },
+    );
 
     await step("an assistant marks the report by keyboard, without names", async () => {
         await press(teacher, "Marking");
@@ -139,7 +164,10 @@ test("two students push and resolve a conflict, an assistant marks the report, a
         await press(teacher, "Release");
         await press(teacher, "Release the marks");
         await shows(teacher, "Released to 2 students.");
+        await shows(bens, "Your feedback on A web site is ready.");
+        await bens.getByRole("link", { name: "Read the feedback" }).click();
         for (const page of [tab, bens]) {
+            await shows(page, "only your instructor can change the submission");
             await shows(page, "Your mark: 75 of 100 points");
             await shows(page, "It does not run as root");
         }

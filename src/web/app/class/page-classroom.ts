@@ -84,6 +84,14 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
         return this.#signedIn().client.call("own-work", { lesson });
     }
 
+    async submit(lesson: string, commit: string, cost: number): Promise<void> {
+        await this.#signedIn().client.call("submit", { lesson, commit, cost });
+    }
+
+    async confirmTeammate(lesson: string, teammate: number): Promise<void> {
+        await this.#signedIn().client.call("confirm-teammate", { lesson, teammate });
+    }
+
     async gitPassword(): Promise<string> {
         return (await this.#signedIn().client.call("git-password", {})).password;
     }

@@ -2,6 +2,7 @@
  * The running sandbox, built from the real parts: a machine, the guest opened on it, files and checks attached. A
  * restart replaces the machine; files, progress and panes stay.
  */
+import type { ExecOptions, ExecResult } from "../../../machine/agent/agent";
 import type { ShellMemory } from "../../../machine/agent/shell";
 import { abortable, delay } from "../../../shared/async/abort";
 import { deferred, type Deferred } from "../../../shared/async/deferred";
@@ -274,6 +275,11 @@ export class Session implements Sandbox {
 
     resumeShell(place: ShellPlace, memory: ShellMemory): Promise<TerminalShell | undefined> {
         return this.#shells.resume(place, memory);
+    }
+
+    async exec(argv: string[], options: ExecOptions = {}): Promise<ExecResult> {
+        await abortable(this.#filesReady.promise, options.signal);
+        return (await this.#guest.promise).agent.exec(argv, options);
     }
 
     giveWay(): Promise<void> {

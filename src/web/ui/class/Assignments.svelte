@@ -22,11 +22,12 @@
             <span>{examStatus(exam, view.exams.now)}</span>
         </li>
     {/each}
-    {#each view.assigned as { lesson, title, due, steps } (lesson)}
-        {@const isDone = steps !== undefined && steps.passed === steps.all}
+    {#each view.assigned as { lesson, title, due, steps, standing } (lesson)}
+        {@const isDone = standing?.isDone ?? (steps !== undefined && steps.passed === steps.all)}
         <li>
             <a href={addressOf(lesson)} onclick={() => view.close()}>{title}</a>
-            {#if steps}<span
+            {#if standing}<span class:news={view.newFeedback.includes(lesson)}>{standing.words}</span>
+            {:else if steps}<span
                     >{isDone
                         ? t("finished", undefined, "a lesson")
                         : t("{passed} of {steps, plural, one {# step} other {# steps}}", {
@@ -56,6 +57,10 @@
     span {
         color: var(--ink-2);
         font-size: var(--text-s);
+    }
+    .news {
+        color: var(--ink);
+        font-weight: 500;
     }
     .overdue {
         color: var(--warn);

@@ -28,7 +28,7 @@
 </script>
 
 {#if step === undefined && known && assignment}
-    <p class="assigned">{t("Assigned", undefined, "a lesson")} · {dueWords(assignment.due, known.now)}</p>
+    <p class="assigned">{t("Assigned", undefined, "a lesson")} · {dueWords(view.due(lesson), known.now)}</p>
 {:else if override}
     <p class="override" role="note">
         <b>{decision(override)}</b>

@@ -1,10 +1,11 @@
-<!-- Below the header of every page: who is watching or asks to, the terminal that is presented, and unread messages. -->
+<!-- Below the header of every page: who is watching or asks to, the terminal that is presented, new feedback and unread messages. -->
 <script lang="ts">
     import { msg, type Message } from "../../../shared/i18n/message";
     import { t } from "../../../shared/i18n/translate";
     import type { SharingState } from "../../../classroom/api/live/sharing";
     import Rich from "../translation/Rich.svelte";
     import { getClassView } from "./class-view.svelte";
+    import FeedbackNotice from "./FeedbackNotice.svelte";
 
     /** Characters of a message. The dialog has the rest. */
     const EXCERPT = 200;
@@ -18,6 +19,8 @@
             .filter(({ staff, isRead }) => staff !== null && !isRead)
             .sort((one, other) => other.at - one.at),
     );
+
+    $effect(() => member?.view && view.news.keepOnly(member.view.feedback ?? []));
 
     function watching({ staff, stage, isHere }: SharingState): Message {
         if (stage === "asked")
@@ -107,6 +110,9 @@
     {:else if presentation}
         <p class="visually-hidden">{t("{name} is showing a terminal, beside yours.", { name: presentation.name })}</p>
     {/if}
+    {#each view.exams.running ? [] : view.newFeedback.slice(0, 1) as lesson (lesson)}
+        <div><FeedbackNotice {lesson} /></div>
+    {/each}
     {#if unread[0] && view.dialog?.kind !== "messages"}
         {@const staff = unread[0].staff ?? ""}
         <div>
@@ -150,7 +156,7 @@
     .watch {
         background: var(--warn-soft);
     }
-    div > p {
+    div > :global(p) {
         flex: 1 1 300px;
         min-width: 0;
         overflow: hidden;

@@ -23,6 +23,7 @@ export function classContext(view: ClassView): Map<unknown, unknown> {
         get name() {
             return view.member?.name;
         },
+        standing: lesson => view.standing(lesson)?.words,
         report: check => void (view.dialog = { kind: "report", check }),
     };
     return new Map<unknown, unknown>([

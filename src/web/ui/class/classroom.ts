@@ -87,6 +87,9 @@ export interface Classroom extends Readable<ClassState> {
     report(report: CheckReport): Promise<void>;
     /** For a project, or a lesson with written answers. */
     ownWork(lesson: string): Promise<OwnWork>;
+    /** Makes a later push the submission. `cost`: the percentage that the student was shown. */
+    submit(lesson: string, commit: string, cost: number): Promise<void>;
+    confirmTeammate(lesson: string, teammate: number): Promise<void>;
     /** A new one, for git on the student's own computer. */
     gitPassword(): Promise<string>;
 }

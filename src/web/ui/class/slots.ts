@@ -21,6 +21,8 @@ export interface ClassSlots {
     readonly Exam: Component<{ id: string }>;
     /** The signed-in student's; undefined before joining. */
     readonly name: string | undefined;
+    /** Such as "submitted", for a project of the student's or a lesson with feedback. It takes the place of passed steps. */
+    standing(lesson: string): string | undefined;
     /** Opens the form that reports a check to the instructor. */
     report(check: Omit<CheckReport, "message">): void;
 }

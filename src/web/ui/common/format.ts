@@ -63,3 +63,7 @@ export function duration(minutes: number): string {
     const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
     return rest === 0 ? t("{hours} h", { hours }) : t("{hours} h {minutes} min", { hours, minutes: rest });
 }
+
+/** In a list of lessons: "45 min", "1 h 30 min", "20 h". */
+export const shortDuration = (minutes: number): string =>
+    minutes < 60 ? t("{minutes} min", { minutes }) : duration(minutes);

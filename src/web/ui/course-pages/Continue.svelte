@@ -3,14 +3,19 @@
     import { msg } from "../../../shared/i18n/message";
     import { t } from "../../../shared/i18n/translate";
     import { addressOf } from "../routes/address";
+    import { getClassSlots } from "../class/slots";
+    import { duration } from "../common/format";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { passedIn, stepToGoOn } from "./way";
     import Rich from "../translation/Rich.svelte";
 
     /** Where the student goes on, down to the step. */
     let { course, lesson, heading }: { course: CourseOnShow; lesson: LessonOnShow; heading: string } = $props();
-    const step = $derived(stepToGoOn(lesson));
-    const isBegun = $derived(passedIn(lesson) > 0);
+    const inClass = getClassSlots();
+    const standing = $derived(inClass?.standing(lesson.id));
+    /** A project's items have no order. */
+    const step = $derived(lesson.project ? undefined : stepToGoOn(lesson));
+    const isBegun = $derived(passedIn(lesson) > 0 || standing !== undefined);
     const part = $derived(course.parts.find(one => one.lessons.includes(lesson)));
 </script>
 
@@ -19,13 +24,13 @@
         <h2 id="go-on">{heading}</h2>
         <h3 class="title" lang={course.language}>{lesson.title}</h3>
         <p class="facts">
-            <span lang={course.language}>{part?.title}</span> · {#if step && isBegun}<Rich
+            <span lang={course.language}>{part?.title}</span> · {#if standing}{standing}{:else if step && isBegun}<Rich
                     text={msg("step {number} of {total}: <name>{title}</name>", {
                         number: lesson.steps.indexOf(step) + 1,
                         total: lesson.steps.length,
                         title: step.title,
                     })}>{#snippet name(title)}<span lang={course.language}>{title}</span>{/snippet}</Rich
-                >{:else}{t("{minutes, plural, one {# minute} other {# minutes}}", { minutes: lesson.minutes })}{/if}
+                >{:else}{duration(lesson.minutes)}{/if}
         </p>
     </div>
     <a

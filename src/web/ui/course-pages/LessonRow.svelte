@@ -3,7 +3,9 @@
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
     import { locale, t } from "../../../shared/i18n/translate";
     import { addressOf } from "../routes/address";
+    import { getClassSlots } from "../class/slots";
     import ChallengeTag from "../common/ChallengeTag.svelte";
+    import { shortDuration } from "../common/format";
     import { helpWords, pointsWords } from "../common/score-words";
     import ClusterNeeds from "./ClusterNeeds.svelte";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
@@ -12,12 +14,14 @@
 
     /** One lesson of the course page, with the way that leads to it. `next`: the student goes on here. */
     let { course, lesson, next }: { course: CourseOnShow; lesson: LessonOnShow; next: boolean } = $props();
+    const inClass = getClassSlots();
     let open = $state(false);
+    const standing = $derived(inClass?.standing(lesson.id));
     const path = $derived(pathTo(course, lesson));
     const passed = $derived(passedIn(lesson));
     const result = $derived.by(() => {
         const { earned, possible, help } = lessonRecord(lesson);
-        const points = passed > 0 && !course.practice ? pointsWords(earned, possible) : "";
+        const points = passed > 0 && !course.practice && !lesson.project ? pointsWords(earned, possible) : "";
         return [points, helpWords(help)].filter(words => words !== "").join(" · ");
     });
     const more = $derived(`more-${lesson.id}`);
@@ -99,13 +103,14 @@
         {/if}
     </div>
     <span class="facts">
-        {#if passed > 0 && !lesson.finished}<span class="passed"
+        {#if standing}<span class="passed">{standing}</span>
+        {:else if passed > 0 && !lesson.finished && !lesson.project}<span class="passed"
                 >{t("{passed} of {steps, plural, one {# step} other {# steps}}", {
                     passed,
                     steps: lesson.steps.length,
                 })}</span
             >{/if}
-        {t("{minutes} min", { minutes: lesson.minutes })}
+        {shortDuration(lesson.minutes)}
     </span>
     <button
         class="icon-button"

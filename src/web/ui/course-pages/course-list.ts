@@ -27,6 +27,7 @@ export interface LessonOnShow {
     summary: string;
     minutes: number;
     challenge?: boolean | undefined;
+    project?: true | undefined;
     cluster?: ClusterKind | undefined;
     /** MB of its VM. */
     memory?: number;

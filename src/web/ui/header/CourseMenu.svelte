@@ -13,6 +13,7 @@
     import { PLAYGROUND } from "../../../course/format/lesson-address";
     import { publishedPlaygrounds } from "../../../course/format/playground/playground";
     import ChallengeTag from "../common/ChallengeTag.svelte";
+    import { shortDuration } from "../common/format";
     import { getWorkbench } from "../context";
 
     const workbench = getWorkbench();
@@ -76,8 +77,7 @@
                                         >
                                             {t("(done)")}</span
                                         >{/if}{#if here}<span class="visually-hidden"> {t("(this lesson)")}</span>{/if}
-                                    {#if isCurrent}<small
-                                            >{t("{minutes} min", { minutes: lesson.minutes })} · {lesson.summary}</small
+                                    {#if isCurrent}<small>{shortDuration(lesson.minutes)} · {lesson.summary}</small
                                         >{/if}
                                 </span>
                             </DropdownMenu.Item>

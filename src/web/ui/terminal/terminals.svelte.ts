@@ -72,14 +72,17 @@ export class Terminals {
         await this.show(options.terminal).run(text, options);
     }
 
+    /** Activates a terminal on the VM in which nothing runs, the active one if possible, and opens one if there is none. */
+    showFree(except?: TerminalTab): TerminalTab {
+        const isFree = (tab: TerminalTab | undefined): boolean =>
+            tab !== undefined && tab !== except && !tab.host && tab.phase !== "ended" && tab.holder === undefined;
+        return (this.#active = [this.#active, ...this.#tabs].find(isFree) ?? this.open(this.#hosts + 1));
+    }
+
     /** Runs what waits in a terminal in one that is free, and opens that if there is none. Not for a host's terminal. */
     async moveQueue(from: TerminalTab): Promise<void> {
         const queued = from.takeQueue();
-        const free = this.#tabs.find(
-            tab => tab !== from && !tab.host && tab.phase === "open" && tab.holder === undefined,
-        );
-        const to = free ?? this.open(this.#hosts + 1);
-        this.#active = to;
+        const to = this.showFree(from);
         to.focus();
         for (const text of queued) await to.run(text);
     }

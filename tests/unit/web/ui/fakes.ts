@@ -225,6 +225,8 @@ export class FakeSandbox extends Store<SandboxState> implements Sandbox {
         return shell;
     }
 
+    exec: Sandbox["exec"] = () => Promise.reject(new Error("no program is expected"));
+
     giveWay: () => Promise<void> = async () => undefined;
 
     restart = async () => void this.restarts++;

@@ -3,31 +3,31 @@
     import { untrack } from "svelte";
     import { textOf } from "../../../../shared/errors";
     import { msg, sentences, type Translatable } from "../../../../shared/i18n/message";
-    import type { OwnWork } from "../../../../classroom/api/projects";
     import Later from "../../common/Later.svelte";
+    import { getWorkbench } from "../../context";
     import Problem from "../../forms/Problem.svelte";
     import { getClassView } from "../class-view.svelte";
 
     let { lesson }: { lesson: string } = $props();
-    const view = getClassView();
-    let work = $state.raw<OwnWork>();
+    const [view, workbench] = [getClassView(), getWorkbench()];
     let problem = $state.raw<Translatable>();
+    const work = $derived(view.ownWork(lesson));
     const updatedAt = $derived(view.member?.view?.now);
 
     async function load(id: string): Promise<void> {
         try {
-            const loaded = await view.classroom.ownWork(id);
-            if (id === lesson && JSON.stringify(loaded) !== JSON.stringify(work)) work = loaded;
+            if ((await view.loadOwnWork(id)).feedback) view.news.dismiss(id);
             problem = undefined;
         } catch (thrown) {
             problem = sentences(msg("Your submission and feedback could not be loaded."), textOf(thrown));
         }
     }
 
-    // each response to the page's presence is a reason to look again
+    // Each response to the page's presence is a reason to look again, but only while the student is looking: fetching
+    // feedback counts as having seen the hidden results.
     $effect(() => {
         const id = lesson;
-        if (updatedAt !== undefined) void untrack(() => load(id));
+        if (updatedAt !== undefined && !workbench.startShown && !document.hidden) void untrack(() => load(id));
     });
 </script>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
     import type { ArrangedPart } from "../../../../authoring/studio/remix/arrange";
     import type { Source } from "../../../../authoring/studio/remix/site-source";
+    import { shortDuration } from "../../common/format";
 
     interface Props {
         offered: Source["parts"];
@@ -34,7 +35,9 @@
                     <li draggable={!isTaken} ondragstart={event => ondrag(event, id)}>
                         <div>
                             {title}
-                            <p class="form-note">{"part" in lesson ? "Drill · " : ""}{minutes} min · {summary}</p>
+                            <p class="form-note">
+                                {"part" in lesson ? "Drill · " : ""}{shortDuration(minutes)} · {summary}
+                            </p>
                         </div>
                         <button
                             class="button"
