@@ -3,6 +3,8 @@ import * as v from "valibot";
 import { assessmentSchema } from "./marking/assessment";
 import { decodeText, encodeText, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { rubricRunSchema } from "../../course/project/results";
+import { commentSchema } from "../api/feedback";
 import { decisionSchema, flagSchema } from "../hand-in/copy-flags";
 import { outlineSchema } from "../outline/outline";
 import { arrivalsSchema, LATE_POLICIES, outageSchema } from "./marking/lateness";
@@ -35,6 +37,9 @@ const evidenceSchema = v.object({
     counted: v.optional(v.array(v.string())),
     arrivals: arrivalsSchema,
     assessment: v.optional(assessmentSchema),
+    /** For feedback: a project's run, and staff's comments by step id. Releases up to 1.2.0 wrote neither. */
+    run: v.optional(rubricRunSchema),
+    comments: v.optional(v.record(v.string(), v.array(commentSchema))),
 });
 export type BoardEvidence = v.InferOutput<typeof evidenceSchema>;
 

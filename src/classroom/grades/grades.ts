@@ -4,9 +4,10 @@ import { sumPoints } from "../../course/runner/scoring/score";
 import { flagSentences, stepsToDecide, type Decision } from "../hand-in/copy-flags";
 import type { Outline } from "../outline/outline";
 import { CopyFinder } from "./copies";
+import type { Terms } from "./marking/assessment";
 import type { LatePolicy } from "./marking/lateness";
 import { passKeysIn } from "./marking/mark";
-import { pointsOf, readMark, type GradedLesson, type Mark } from "./marks";
+import { commitNote, pointsOf, readMark, type GradedLesson, type Mark } from "./marks";
 import { LMS_NAMES, type Lms } from "./roster/layouts/layout";
 import { tidy } from "./roster/names";
 import { describeRoster, type Roster, type RosterStudent } from "./roster/roster";
@@ -34,6 +35,8 @@ export interface Grades extends Pick<Submissions, "damaged" | "ignored"> {
     students: GradedStudent[];
     /** On the roster, with no file matched to them. */
     missing: RosterStudent[];
+    /** The rows of marks.csv that are for other work. */
+    uncounted?: string[];
     /** What was recognised. `notes`: the same, and what follows from it, as sentences. */
     layouts: { submissions: (Lms | "board")[]; roster: Roster["kind"] | null; notes: string[] };
 }
@@ -44,6 +47,8 @@ export interface GradeOptions {
     only?: readonly GradedLesson[] | undefined;
     /** Default: as chosen for the board's export, or else "count". */
     late?: LatePolicy | undefined;
+    /** For the commits of a list of git addresses. */
+    terms?: Terms | undefined;
     /** Challenges outside exams count as reported instead of being held. Default: as on the board of an export, or else false. */
     countsUnverified?: boolean | undefined;
 }
@@ -62,7 +67,7 @@ export function gradeClass(submissions: Submissions, own: Catalog, options: Grad
     const copies = board?.evidence ? undefined : new CopyFinder(grouped);
     const unread = unreadFiles(submissions, grouped, roster);
     const students = [...new Set([...grouped, ...unread.keys()])].sort(byName).map(student => {
-        const result = graded(student, unread.get(student) ?? [], catalog, { only, board, late });
+        const result = graded(student, unread.get(student) ?? [], catalog, { only, board, late, terms: options.terms });
         const marks = [...result.marks.values()];
         if (countsUnverified) for (const { evidence } of marks) evidence.counted = passKeysIn(evidence.versions);
         if (copies && student.submissions.length > 0) {
@@ -93,7 +98,9 @@ function withOutlines(
     const gone = new Map<string, GradedLesson>();
     for (const outline of outlines) {
         const lesson = own.find(outline.id);
-        if (lesson) replacements.set(lesson, { ...outline, id: lesson.id });
+        const revealed = (id: string) => lesson?.steps.find(step => step.id === id)?.revealed;
+        const steps = outline.steps.map(step => ({ ...step, revealed: revealed(step.id) }));
+        if (lesson) replacements.set(lesson, { ...outline, id: lesson.id, steps });
         else gone.set(outline.id, outline);
     }
     const replace = (lesson: GradedLesson): GradedLesson => replacements.get(lesson) ?? lesson;
@@ -141,7 +148,9 @@ function layoutsOf(
               ...(typed > 0
                   ? [`${typed} of the students are matched only by a name or ID that they could choose themselves.`]
                   : []),
-              ...(late !== "count" && !systems.includes("canvas")
+              ...(late !== "count" &&
+              !systems.includes("canvas") &&
+              !read.some(({ project }) => project?.commit?.isLate)
                   ? ["Nothing marks any of these hand-ins as late, so --late has no effect."]
                   : []),
           ];
@@ -177,6 +186,8 @@ function graded(
     const notes = [...student.notes];
     for (const [lesson, found] of all) {
         problems.push(...(found.at(-1)!.submission.project?.notes ?? []));
+        const commit = commitNote(found.at(-1)!);
+        if (commit !== undefined) notes.push(commit);
         if (found.length === 1) continue;
         const reported = found.map(mark => pointsOf(mark).reported);
         const better =

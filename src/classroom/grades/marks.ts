@@ -1,10 +1,12 @@
 /** A hand-in's evidence for one lesson, and its mark in the words of the report. */
 import type { Comment } from "../api/feedback";
 import type { RubricRun } from "../../course/project/results";
-import { submittedEvidence } from "./marking/assessment";
+import { assess, type Assessed, type GivenMark } from "./marking/assess";
+import { submittedEvidence, type Terms } from "./marking/assessment";
 import { isExamLesson } from "../../course/format/lesson-address";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { HelpUsed } from "../../course/runner/scoring/help";
+import { english } from "../../shared/i18n/translate";
 import type { Outline } from "../outline/outline";
 import type { Adjustment, Adjustments } from "./adjustments";
 import { isDropped, type Arrivals, type LatePolicy } from "./marking/lateness";
@@ -25,7 +27,10 @@ import { tidy } from "./roster/names";
 import type { Submission } from "./submissions/submissions";
 
 /** Its id has its course in front, unless that is Drydock's own: "@my-course/images/flask". */
-export type GradedLesson = Outline;
+export interface GradedLesson extends Outline {
+    /** `revealed`: a hidden item as staff know it. */
+    steps: (Outline["steps"][number] & { revealed?: { title: string } | undefined })[];
+}
 
 export interface Mark {
     lesson: GradedLesson;
@@ -36,10 +41,14 @@ export interface Mark {
     /** From a board's export. */
     arrivals: Arrivals | undefined;
     late: LatePolicy;
+    /** For a project whose submission has a time. */
+    terms?: Terms | undefined;
+    /** What staff gave on the board. Exports of release 1.2 have no comments. */
+    onBoard?: Partial<Assessed> | undefined;
     /** Of a project's tests. */
-    run?: RubricRun;
+    run?: RubricRun | undefined;
     /** Staff's, by step id. */
-    comments?: Record<string, Comment[]>;
+    comments?: Record<string, Comment[]> | undefined;
 }
 
 export type Label =
@@ -95,9 +104,10 @@ function evidenceIn(
     const counted = isOfEarlierRelease ? passKeysIn(versions) : (exported?.counted ?? []);
     if (exported) return { ...exported, versions, isExam, outages, accepted: exported.accepted ?? [], counted };
     // Canvas tells only that a whole upload was late
-    const stated: [string, Adjustment][] = submission.submitter.late
-        ? lesson.steps.map(({ id }) => [id, { lateness: "late" }])
-        : Object.entries(board?.handIns?.[submission.digest] ?? {});
+    const stated: [string, Adjustment][] =
+        submission.submitter.late || submission.project?.commit?.isLate
+            ? lesson.steps.map(({ id }) => [id, { lateness: "late" }])
+            : Object.entries(board?.handIns?.[submission.digest] ?? {});
     const overrides = stated.flatMap(([id, { override }]) =>
         override ? [[id, { ...override, passed: override.points > 0 }] as const] : [],
     );
@@ -123,15 +133,27 @@ export function readMark(
     lesson: GradedLesson,
     submission: Submission,
     handed: Handed,
-    { board, late }: { board: Adjustments | undefined; late: LatePolicy },
+    { board, late, terms }: { board: Adjustments | undefined; late: LatePolicy; terms?: Terms | undefined },
 ): { mark?: Mark; problem?: string } {
     const { unreadable, savedIn } = readProgress(handed.progress, { ...lesson, id: handed.id });
     const about = `${lesson.id} in ${submission.path}`;
     if (unreadable === "newer") return { problem: `No mark for ${about}: a newer Drydock saved it. Update Drydock.` };
     if (savedIn === undefined) return { problem: `No mark for ${about}: its results are damaged.` };
     const evidence = evidenceIn(lesson, submission, handed, board);
-    const arrivals = board?.evidence?.[submission.digest]?.arrivals;
-    const mark = { lesson, submission, handedAs: handed.id, evidence, arrivals, late };
+    const { arrivals, assessment, comments, run } = board?.evidence?.[submission.digest] ?? {};
+    const onBoard = assessment && { assessment, ...(comments && { comments }) };
+    const mark: Mark = {
+        lesson,
+        submission,
+        handedAs: handed.id,
+        evidence,
+        arrivals,
+        late,
+        terms,
+        onBoard,
+        run,
+        comments,
+    };
     const isOtherVersion = ![lesson, ...(lesson.revisions ?? [])].some(({ version }) => version === savedIn);
     if (isOtherVersion && Object.keys(countedIn(lesson, evidence).progress.passed).length === 0) {
         const why = `it is for version ${savedIn}, and yours is version ${lesson.version}.`;
@@ -143,6 +165,40 @@ export function readMark(
     return unreadable ? { mark, problem: `Some results for ${about} are damaged and do not count.` } : { mark };
 }
 
+/** Sets what staff add to the mark. `marks`: by item id, each for the present work. They replace the board's. */
+export function assessMark(mark: Mark, marks: ReadonlyMap<string, GivenMark>): void {
+    const { lesson, submission, run, terms, onBoard } = mark;
+    const commit = submission.project?.commit;
+    const { assessment, comments } = assess(lesson, {
+        revisionOf: item => marks.get(item)!.revision,
+        marks,
+        reusable: () => [],
+        run,
+        submitted: commit && terms && { at: commit.at, terms },
+        adjustment: undefined,
+    });
+    const given = { ...onBoard?.assessment?.marks, ...assessment.marks };
+    mark.evidence.assessment = { ...assessment, ...onBoard?.assessment, marks: given };
+    mark.comments = { ...onBoard?.comments };
+    for (const [id, own] of Object.entries(comments)) mark.comments[id] = [...(onBoard?.comments?.[id] ?? []), ...own];
+}
+
+/** Students know a hidden item only by its number, and nobody by its id. */
+export function titleOf({ lesson, run }: Pick<Mark, "lesson" | "run">, id: string): string {
+    const step = lesson.steps.find(one => one.id === id)!;
+    return run?.items[id]?.title ?? step.revealed?.title ?? step.title;
+}
+
+/** A sentence on the commit that was marked, if the work is a repository's. */
+export function commitNote({ submission }: Mark): string | undefined {
+    const commit = submission.project?.commit;
+    if (!commit) return undefined;
+    const later = english("The repository has {count} later {count, plural, one {commit} other {commits}}.", {
+        count: commit.later,
+    });
+    return `Commit ${commit.id.slice(0, 12)} was marked.${commit.later > 0 ? ` ${later}` : ""}`;
+}
+
 function labelOf(steps: readonly StepMark[], isReplayed: boolean): Label {
     const has = (status: string | undefined) =>
         steps.some(({ passedAt, verdict }) => passedAt !== undefined && verdict?.status === status);
@@ -151,7 +207,7 @@ function labelOf(steps: readonly StepMark[], isReplayed: boolean): Label {
     return isReplayed && !has(undefined) ? "verified" : "self-reported";
 }
 
-export function pointsOf({ lesson, evidence, late }: Mark): MarkPoints {
+export function pointsOf({ lesson, evidence, late, run }: Mark): MarkPoints {
     const { points, reported, possible, help, steps, held } = markLesson(lesson, evidence, { late });
     return {
         points,
@@ -164,6 +220,7 @@ export function pointsOf({ lesson, evidence, late }: Mark): MarkPoints {
         help,
         steps: steps.map(({ timing: _, verdict, lateness, override, ...step }) => ({
             ...step,
+            title: titleOf({ lesson, run }, step.id),
             verdict: verdict && shownVerdict(verdict),
             ...(lateness && { lateness }),
             ...(override && { override: { points: step.points, note: override.note } }),
@@ -171,33 +228,46 @@ export function pointsOf({ lesson, evidence, late }: Mark): MarkPoints {
     };
 }
 
-const sentenceOn = ({ id }: GradedLesson, steps: readonly { id: string }[], text: string): string[] =>
-    steps.length === 0 ? [] : [`${id}, ${steps.map(step => step.id).join(", ")}: ${text}`];
+function sentenceOn(mark: Mark, steps: readonly { id: string }[], text: string): string[] {
+    const names = steps.map(({ id }) => (mark.lesson.project ? `"${titleOf(mark, id)}"` : id));
+    return steps.length === 0 ? [] : [`${mark.lesson.id}, ${names.join(", ")}: ${text}`];
+}
 
 /** The overrides, decisions on flags and late passes, as sentences. */
 export function adjustmentsOf(mark: Mark): string[] {
     const { lesson, late } = mark;
     const { steps } = pointsOf(mark);
+    const penalty = mark.evidence.assessment?.latePenalty;
     const where = (test: (step: StepPoints) => boolean, text: string) =>
         sentenceOn(
-            lesson,
+            mark,
             steps.filter(step => !step.override && test(step)),
             text,
         );
     return [
-        ...steps.flatMap(({ id, override, points, possible }) =>
-            override ? `${lesson.id}, ${id}: overridden to ${points} of ${possible} (${tidy(override.note)}).` : [],
-        ),
+        ...steps.flatMap((step, at) => {
+            const { override, marked, points, possible } = step;
+            if (override)
+                return sentenceOn(mark, [step], `overridden to ${points} of ${possible} (${tidy(override.note)}).`);
+            return marked === undefined || lesson.steps[at]!.manual
+                ? []
+                : sentenceOn(mark, [step], `marked by hand, ${marked} of ${possible}.`);
+        }),
+        ...(penalty ? [`${lesson.id}: late, ${penalty} % deducted.`] : []),
         ...where(({ copy }) => copy === "accepted", "accepted as the student's own work."),
         ...where(({ unverified }) => unverified === "accepted", "accepted without verification."),
         ...where(({ copy }) => copy === "refused", "refused as a copy, no points."),
         ...where(({ lateness }) => isDropped(lateness, late), "received late, no points."),
-        ...where(({ lateness }) => lateness !== undefined && !isDropped(lateness, late), "received late, counted."),
+        ...where(
+            ({ lateness }) => lateness !== undefined && !isDropped(lateness, late) && !penalty,
+            "received late, counted.",
+        ),
     ];
 }
 
 /** Why steps are held, failed or could not be verified, one sentence or more for each reason. */
-export function reasonsOf({ lesson, evidence, late, arrivals }: Mark): string[] {
+export function reasonsOf(mark: Mark): string[] {
+    const { lesson, evidence, late, arrivals } = mark;
     const { steps } = markLesson(lesson, evidence, { late });
     const byReason = new Map<string, StepMark[]>();
     for (const step of steps) {
@@ -209,12 +279,12 @@ export function reasonsOf({ lesson, evidence, late, arrivals }: Mark): string[] 
     }
     const advice = arrivals ? "Decide on the board, and export again." : "Decide with --accept or --refuse.";
     return [
-        ...sentenceOn(lesson, steps.filter(isHeld), `the mark is held, because this may be a copy. ${advice}`),
+        ...sentenceOn(mark, steps.filter(isHeld), `the mark is held, because this may be a copy. ${advice}`),
         ...sentenceOn(
-            lesson,
+            mark,
             steps.filter(({ unverified }) => unverified === "held"),
             "the mark is held, because this work is not verified. Replay it, decide on the board and export again, or count it with --accept-unverified.",
         ),
-        ...[...byReason].flatMap(([reason, found]) => sentenceOn(lesson, found, reason)),
+        ...[...byReason].flatMap(([reason, found]) => sentenceOn(mark, found, reason)),
     ];
 }

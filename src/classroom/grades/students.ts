@@ -3,7 +3,7 @@ import { progressSources } from "../hand-in/pass-sources";
 import { indexBy } from "./roster/index-by";
 import { describe, matcher, type Match } from "./roster/match";
 import { foldWords, idKey, nameKey } from "./roster/names";
-import { hasName, type Roster, type RosterStudent } from "./roster/roster";
+import { hasName, shownId, type Roster, type RosterStudent } from "./roster/roster";
 import type { Submission } from "./submissions/submissions";
 
 export interface Student {
@@ -109,7 +109,7 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
             student = {
                 ...newStudent(
                     onRoster?.name ?? ((lmsId !== undefined && name) || submission.student.name || "(no name)"),
-                    onRoster?.ids[0] ?? "",
+                    (onRoster && shownId(onRoster)) ?? "",
                 ),
                 onRoster,
                 unmatched: match?.student ? undefined : match?.why,
@@ -124,7 +124,7 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
         if (group) addOnce(student.groups, group.name);
         else student.id ||= submission.student.id;
         const isOther = group
-            ? named && !group.members.includes(named) && !named.groups.includes(group.name)
+            ? named && !group.members.includes(named) && !named.groups.includes(group.group)
             : named && onRoster
               ? named !== onRoster
               : (onRoster ? hasName(onRoster) : !roster) && isOtherName(student, submission);

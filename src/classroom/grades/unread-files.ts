@@ -1,6 +1,6 @@
 /** Whose files could not be graded: a student who submitted one has not simply failed to hand in. */
 import { matcher } from "./roster/match";
-import type { Roster } from "./roster/roster";
+import { shownId, type Roster } from "./roster/roster";
 import { newStudent, type Student } from "./students";
 import type { Submissions } from "./submissions/submissions";
 
@@ -23,7 +23,7 @@ export function unreadFiles(
         if (!matched?.student) return known;
         return (matched.group?.members ?? [matched.student]).map(onRoster => {
             if (!everyone.some(one => one.onRoster === onRoster))
-                everyone.push({ ...newStudent(onRoster.name, onRoster.ids[0] ?? ""), onRoster });
+                everyone.push({ ...newStudent(onRoster.name, shownId(onRoster) ?? ""), onRoster });
             return everyone.find(one => one.onRoster === onRoster)!;
         });
     };

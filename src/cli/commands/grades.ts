@@ -1,10 +1,11 @@
 /** `grades FOLDER|ZIP`: marks from students' hand-ins. */
-import { existsSync } from "node:fs";
 import { mkdir, readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { writeFeedback } from "../../classroom/grades/report/feedback-files";
-import { MARKS_FILE, MarksSheet } from "../../classroom/grades/marks-sheet";
+import { MarksSheet } from "../../classroom/grades/marks-sheet";
+import { MARKS_FILE, savedMarks } from "../../classroom/grades/marks-sheet/rows";
+import { withOrigin, type Submissions } from "../../classroom/grades/submissions/submissions";
 import { flagSimilar, projectsOf } from "../../classroom/verify/class-projects";
 import { mirrorFlags, mirrorHelp, mirrorSettings } from "../mirror";
 import { findSubmissions, preparePacks, testAll } from "../grade-projects";
@@ -51,11 +52,12 @@ export const grades: Command = {
     help: `npm run drydock -- grades FOLDER|ZIP|LIST [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
                           [--late POLICY] [--accept NAME]… [--refuse NAME]… [--accept-unverified] [--output FOLDER] [--work] [--json]
                           [--verify | --no-verify] [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]
-                          [--due TIME] [--mirror]
+                          [--from-board | --from-students] [--due TIME [--late-percent N]] [--mirror]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
-Points come from your copy of the lessons; a zip from the board gets the board's marks. If a student handed in a lesson twice, the latest
-counts. A damaged file is named, and the others still count. A possible copy is flagged, and its mark is held until you decide.
+Points come from your copy of the lessons; with --from-board, a zip from the board gets the board's marks. If a student handed in a
+lesson twice, the latest counts. A damaged file is named, and the others still count. A possible copy is flagged, and its mark is
+held until you decide.
 
 Each challenge is replayed in a fresh emulated VM without internet, with your checks, including those in hidden.yaml. A step that
 fails gets no points. One that cannot be verified says why, and its mark is held, as are all if this computer cannot replay.
@@ -63,11 +65,12 @@ Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is ne
 are self-reported: a student can edit their file.
 
 For a project, name it with --lesson. FOLDER or ZIP then has a folder or a zip for each student, or is your LMS's download. LIST
-is a text or CSV file with a name and a git address in each line. Each submission is tested in a fresh machine. Results are
-saved in runs/, so a second run continues the first.
+is a text or CSV file with a name and a git address in each line, and perhaps a column Commit. Each submission is tested in a
+fresh machine. Results are saved in runs/, so a second run continues the first.
 
-What staff must mark or review is listed in ${MARKS_FILE}, and holds the mark. Fill in its Points and Comment, and run the command
-again. Each finished mark then has a file for its student in feedback/.
+${MARKS_FILE} lists every item of projects and of lessons with written answers, with what it earns now. An item that earns nothing yet
+waits for staff, and holds the mark. Fill in Points and Comment for any item, save it as CSV UTF-8, and run the command again. A row
+that cannot be applied exactly stops the command before it writes anything. Each finished mark has a file in feedback/.
 
 Exits with status 0 if it wrote the marks. Exits with 1 if it could not, if a step failed verification or could not be verified, or if
 a project's test needs review.
@@ -80,14 +83,17 @@ a project's test needs review.
                         named after the student's email address or ID
   --column TITLE        put the total into this existing column instead, scaled to its points if the roster gives them
   --out-of N            scale each filled column to this maximum, whatever the roster says
-  --late POLICY         for a zip from the board or Canvas. "count": late steps earn their points. "drop-late": they earn none,
+  --late POLICY         for a zip from the board or Canvas, and for commits. "count": late steps earn their points. "drop-late": none,
                         unless done on time while the server was down (board only). "drop-received-late": they earn none.
                         Default: as chosen for the board's export, or else "count"
   --accept NAME         count this student's flagged work as their own, by name or ID; may be repeated
   --refuse NAME         give no points for this student's flagged steps; may be repeated
   --accept-unverified   count the steps that no replay has confirmed as reported, instead of holding their marks
   --due TIME            for git addresses: mark the last commit before this time, such as 2027-03-01T23:59 (local time, unless it
-                        ends in Z or an offset). Students set their commits' dates themselves
+                        ends in Z or an offset). A later one in the column Commit is late. Students set their commits' dates themselves
+  --late-percent N      deduct this percentage of a late commit's points for each day that has begun, as the board does
+  --from-board          you exported the hand-ins from the board yourself: apply its overrides, verdicts and marks
+  --from-students       a student sent them: apply no such decisions. If the hand-ins hold any, one of the two is required
   --output FOLDER       where the results go (default: grades)
   --work                also write each student's workspace and transcript into work/ there
   --json                print the marks as JSON in place of the summary
@@ -107,7 +113,6 @@ ${mirrorHelp}`,
     async run(argv) {
         const options = gradesOptions(argv);
         const output = callerPath(options.output);
-        const verifies = !options["no-verify"];
         const roster = options.roster === undefined ? undefined : await openRoster(options.roster, output);
         const catalog = await readCatalog(options.course);
         const only =
@@ -117,83 +122,114 @@ ${mirrorHelp}`,
             output,
             due: options.due,
         });
-        const countsUnverified = options.verify ? false : !verifies || undefined;
-        const graded = gradeClass(submissions, catalog, { roster, only, late: options.late, countsUnverified });
-        if (submissions.read.length === 0) {
-            console.error(summaryOf({ ...graded, missing: [] }, []).join("\n"));
-            throw new DrydockError(
-                "grades.no-hand-ins",
-                `${options.source} holds no hand-in that can be read.`,
-                `Students save a ${HAND_IN_ENDING} file with "Hand in", in a lesson's menu of steps. For a project, name it with --lesson.`,
+        try {
+            return await markAll(
+                withOrigin(submissions, options.isFromBoard),
+                { catalog, roster, only, output },
+                options,
             );
+        } finally {
+            await submissions.close?.();
         }
-        const projects = projectsOf(graded.students, catalog);
-        if (options.stray && !verifies && projects.length === 0)
-            throw usage("grades", `--${options.stray} has no effect with --no-verify`);
-        await flagSimilar(projects);
-        const marksPath = join(output, FILES.marks);
-        const readSheet = async () => new MarksSheet(existsSync(marksPath) ? await readFile(marksPath) : undefined);
-        (await readSheet()).applyTo(graded.students);
-        applyDecisions(graded, options);
-        const column = options.column ?? (roster && onlyColumn(roster));
-        if (column !== undefined && !only && graded.lessons.length > 1)
-            throw usage(
-                "grades",
-                `name the lessons that count in "${column}" with --lesson; the hand-ins have ${graded.lessons.map(({ id }) => id).join(", ")}`,
-            );
-        const fillIn = () => roster && gradebookOf(graded, roster, { column, outOf: options.outOf });
-        fillIn(); // a wrong column is reported now, not after hours of replays
-        await mkdir(output, { recursive: true }).catch((thrown: unknown) => {
-            throw asDrydockError(
-                thrown,
-                "output.cannot-write",
-                `The folder ${output} could not be created.`,
-                "Choose another --output.",
-            );
-        });
-        if (options.verify || (verifies && graded.lessons.some(({ challenge }) => challenge)))
-            await withSandboxMachines(options.sandboxes, machines =>
-                verifyAll(graded, catalog, output, options, machines && new SandboxRouter(machines)),
-            );
-        // only now, or the replays would pass over them
-        if (options["accept-unverified"]) graded.students.forEach(acceptUnverified);
-
-        if (projects.length > 0)
-            await testAll(projects, {
-                ...options,
-                folder: join(output, "runs"),
-                only: options.student?.flatMap(word => studentsNamed(graded, word)),
-                milliseconds: options.minutes * 60_000,
-            });
-
-        // staff may have saved it during the tests
-        const sheet = await readSheet();
-        sheet.applyTo(graded.students);
-        const toMark = sheet.write(graded.students);
-        const gradebook = fillIn();
-        const notes = gradebook?.notes ?? [];
-        const written = [
-            await writeOutput(join(output, FILES.grades), gradesCsv(graded)),
-            await writeOutput(join(output, FILES.report), reportHtml(graded, notes, Date.now())),
-            ...(gradebook ? await writeGradebooks(output, FILES.gradebook, gradebook) : []),
-            ...(toMark ? [await writeOutput(marksPath, toMark)] : []),
-            ...((await writeFeedback(join(output, "feedback"), graded.students)) ? [join(output, "feedback")] : []),
-            ...(options.work ? [join(output, "work")] : []),
-        ];
-        if (options.work)
-            for (const problem of await writeWork(join(output, "work"), graded.students)) console.error(problem);
-        if (options.json) console.log(JSON.stringify(gradesJson(graded, notes), undefined, 2));
-        else console.log([...summaryOf(graded, notes), "", ...written.map(path => `Wrote ${path}`)].join("\n"));
-        const isOpen = (mark: Mark): boolean =>
-            mark.lesson.project
-                ? pointsOf(mark).label === "held: needs review"
-                : verifies &&
-                  pointsOf(mark).steps.some(
-                      ({ verdict, unverified }) => unverified === "held" || (verdict && verdict.status !== "verified"),
-                  );
-        return graded.students.some(({ marks }) => [...marks.values()].some(isOpen)) ? 1 : 0;
     },
 };
+
+interface Inputs {
+    catalog: SourceCatalog;
+    roster: Roster | undefined;
+    only: SourceLesson[] | undefined;
+    output: string;
+}
+
+/** Resolves to the exit status. It writes nothing before it has checked all of its input. */
+async function markAll(
+    submissions: Submissions,
+    { catalog, roster, only, output }: Inputs,
+    options: ReturnType<typeof gradesOptions>,
+): Promise<number> {
+    const verifies = !options["no-verify"];
+    const countsUnverified = options.verify ? false : !verifies || undefined;
+    const graded = gradeClass(submissions, catalog, {
+        roster,
+        only,
+        late: options.late,
+        terms: options.terms,
+        countsUnverified,
+    });
+    if (submissions.read.length === 0) {
+        console.error(summaryOf({ ...graded, missing: [] }, []).join("\n"));
+        throw new DrydockError(
+            "grades.no-hand-ins",
+            `${options.source} holds no hand-in that can be read.`,
+            `Students save a ${HAND_IN_ENDING} file with "Hand in", in a lesson's menu of steps. For a project, name it with --lesson.`,
+        );
+    }
+    const projects = projectsOf(graded.students, catalog);
+    if (options.stray && !verifies && projects.length === 0)
+        throw usage("grades", `--${options.stray} has no effect with --no-verify`);
+    await flagSimilar(projects);
+    const marksPath = join(output, FILES.marks);
+    const readSheet = async () => new MarksSheet(await savedMarks(output));
+    (await readSheet()).applyTo(graded.students);
+    applyDecisions(graded, options);
+    const column = options.column ?? (roster && onlyColumn(roster));
+    if (column !== undefined && !only && graded.lessons.length > 1)
+        throw usage(
+            "grades",
+            `name the lessons that count in "${column}" with --lesson; the hand-ins have ${graded.lessons.map(({ id }) => id).join(", ")}`,
+        );
+    const fillIn = () => roster && gradebookOf(graded, roster, { column, outOf: options.outOf });
+    fillIn(); // a wrong column is reported now, not after hours of replays
+    await mkdir(output, { recursive: true }).catch((thrown: unknown) => {
+        throw asDrydockError(
+            thrown,
+            "output.cannot-write",
+            `The folder ${output} could not be created.`,
+            "Choose another --output.",
+        );
+    });
+    if (options.verify || (verifies && graded.lessons.some(({ challenge }) => challenge)))
+        await withSandboxMachines(options.sandboxes, machines =>
+            verifyAll(graded, catalog, output, options, machines && new SandboxRouter(machines)),
+        );
+    // only now, or the replays would pass over them
+    if (options["accept-unverified"]) graded.students.forEach(acceptUnverified);
+
+    if (projects.length > 0)
+        await testAll(projects, {
+            ...options,
+            folder: join(output, "runs"),
+            only: options.student?.flatMap(word => studentsNamed(graded, word)),
+            milliseconds: options.minutes * 60_000,
+        });
+
+    // staff may have saved it during the tests
+    const sheet = await readSheet();
+    graded.uncounted = sheet.applyTo(graded.students);
+    const toMark = sheet.write(graded.students);
+    const gradebook = fillIn();
+    const notes = gradebook?.notes ?? [];
+    const written = [
+        await writeOutput(join(output, FILES.grades), gradesCsv(graded)),
+        await writeOutput(join(output, FILES.report), reportHtml(graded, notes, Date.now())),
+        ...(gradebook ? await writeGradebooks(output, FILES.gradebook, gradebook) : []),
+        ...(toMark ? [await writeOutput(marksPath, toMark)] : []),
+        ...((await writeFeedback(join(output, "feedback"), graded.students)) ? [join(output, "feedback")] : []),
+        ...(options.work ? [join(output, "work")] : []),
+    ];
+    if (options.work)
+        for (const problem of await writeWork(join(output, "work"), graded.students)) console.error(problem);
+    if (options.json) console.log(JSON.stringify(gradesJson(graded, notes), undefined, 2));
+    else console.log([...summaryOf(graded, notes), "", ...written.map(path => `Wrote ${path}`)].join("\n"));
+    const isOpen = (mark: Mark): boolean =>
+        mark.lesson.project
+            ? pointsOf(mark).label === "held: needs review"
+            : verifies &&
+              pointsOf(mark).steps.some(
+                  ({ verdict, unverified }) => unverified === "held" || (verdict && verdict.status !== "verified"),
+              );
+    return graded.students.some(({ marks }) => [...marks.values()].some(isOpen)) ? 1 : 0;
+}
 
 /** Throws "cli.usage". */
 function gradesOptions(argv: string[]) {
@@ -219,6 +255,9 @@ function gradesOptions(argv: string[]) {
             jobs: { type: "string" },
             "time-limit": { type: "string" },
             due: { type: "string" },
+            "late-percent": { type: "string" },
+            "from-board": { type: "boolean", default: false },
+            "from-students": { type: "boolean", default: false },
             ...sandboxFlags,
             ...mirrorFlags,
         },
@@ -240,6 +279,11 @@ function gradesOptions(argv: string[]) {
     const due = values.due === undefined ? undefined : new Date(values.due);
     if (due && (!/^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(values.due!) || Number.isNaN(due.getTime())))
         throw usage("grades", "--due takes a date and a time, such as 2027-03-01T23:59");
+    const percent = values["late-percent"];
+    if (percent !== undefined && (!due || !/^(100|\d\d?(\.\d\d?)?)$/.test(percent)))
+        throw usage("grades", "--late-percent takes a number from 0 to 100, and needs --due");
+    if (values["from-board"] && values["from-students"])
+        throw usage("grades", "give either --from-board or --from-students");
 
     const sandboxes = sandboxSettings("grades", values);
     const { usual, most } = sandboxes ? SANDBOX_JOBS : { usual: 1, most: 16 };
@@ -253,6 +297,8 @@ function gradesOptions(argv: string[]) {
         sandboxes,
         stray,
         due,
+        terms: due && { due: due.getTime(), latePercent: Number(percent ?? 0) },
+        isFromBoard: values["from-students"] ? false : values["from-board"] || undefined,
         mirror: mirrorSettings("grades", values),
         minutes: timeLimitOf("grades", values["time-limit"]),
     };

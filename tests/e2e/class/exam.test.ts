@@ -162,6 +162,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
             `${out}/hand-ins.zip`,
             "--course",
             courseFolder(midtermFiles),
+            "--from-board",
             "--verify",
             "--output",
             `${out}/grades`,

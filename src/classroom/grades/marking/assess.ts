@@ -13,6 +13,8 @@ export interface GivenMark extends HandMark {
     revision: string;
     /** The item's points when it was given. Release 1.2 did not store them. */
     outOf?: number;
+    /** It only comments: the item earns what it would without it, and may still wait for a mark. */
+    commentOnly?: true;
 }
 
 export interface StaffWork {
@@ -52,7 +54,8 @@ export function assess({ steps }: Pick<Outline, "steps">, work: StaffWork): Asse
         if (!mark || whyOutdated(mark, item, work.revisionOf(item.id))) continue;
         const reused = work.reusable(item.id).filter(({ id }) => mark.reused.includes(id));
         const deductions = reused.map(({ deduction }) => -deduction);
-        marks[item.id] = mark.points ?? Math.max(0, sumPoints([startingPoints(item, run), ...deductions]));
+        if (!mark.commentOnly)
+            marks[item.id] = mark.points ?? Math.max(0, sumPoints([startingPoints(item, run), ...deductions]));
         comments[item.id] = [
             ...reused.map(({ text, deduction }) => ({ text, ...(mark.points === null && { deduction }) })),
             ...mark.comments,

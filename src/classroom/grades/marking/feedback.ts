@@ -1,6 +1,6 @@
 import { msg, type Message } from "../../../shared/i18n/message";
 import { inEnglish } from "../../../shared/i18n/translate";
-import type { RubricRun } from "../../../course/project/results";
+import type { ItemResult, RubricRun } from "../../../course/project/results";
 import type { Comment, Feedback, ShownComment } from "../../api/feedback";
 import type { Outline } from "../../outline/outline";
 import type { Assessment } from "./assessment";
@@ -18,6 +18,24 @@ const NOT_OWN = msg("Not accepted as your own work.");
 const decisionsOn = ({ override, copy }: StepMark): ShownComment[] =>
     override ? [{ text: override.note }] : copy === "refused" ? [{ text: inEnglish(NOT_OWN), message: NOT_OWN }] : [];
 
+/** Code and quoted output stay in one piece, whatever they say. */
+const QUOTED = /`[^`]*`|"[^"]*"/g;
+const SENTENCE = new RegExp(`(?:${QUOTED.source}|[^])+?(?:[.!?](?=\\s)|$)\\s*`, "g");
+const ADVICE = /\bcheck again\b|^(Try again|Press Check|Run the command again)\b/i;
+
+const isAdvice = (text: string): boolean => ADVICE.test(text.replace(QUOTED, ""));
+
+/** Checks are worded for a lesson, in which the student can still try again. Runs are stored with those words. */
+function withoutAdvice({ why = "", ...result }: ItemResult): ItemResult {
+    const facts = (why.match(SENTENCE) ?? []).map(sentence => {
+        if (!isAdvice(sentence)) return sentence;
+        const [fact] = sentence.split(": ") as [string];
+        return isAdvice(fact) ? "" : `${fact}. `;
+    });
+    const text = facts.join("").trim();
+    return text === "" ? result : { ...result, why: text };
+}
+
 export function feedbackOf(
     { title }: Outline,
     { points, possible, steps }: LessonMark,
@@ -29,7 +47,7 @@ export function feedbackOf(
         title: results.get(step.id)?.title ?? step.title,
         points: step.points,
         possible: step.possible,
-        result: results.get(step.id),
+        result: results.has(step.id) ? withoutAdvice(results.get(step.id)!) : undefined,
         comments: [...(written.get(step.id) ?? []), ...decisionsOn(step)],
     }));
     const noteTexts: Message[] = [];

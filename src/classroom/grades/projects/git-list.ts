@@ -1,114 +1,144 @@
-/** A list of git addresses, each with the student's or team's name or ID. */
-import { rm } from "node:fs/promises";
+/** A list of git addresses, each with the student's or team's name or ID, and perhaps the commit to mark. */
 import { join } from "node:path";
 import pLimit from "p-limit";
-import { gitFolderOf, isHistory } from "../../../course/workspace/transfer/git-history";
-import type { Incoming } from "../../../course/workspace/transfer/incoming";
-import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
-import { commitEntries } from "../../git/commit-files";
-import { runGit } from "../../git/run-git";
-import { headingKey, isFilled, valueOf, type Row } from "../roster/cells";
-import { GROUP, rolesByHeading, type Role } from "../roster/columns";
+import { headingKey, isBlank, isFilled, valueOf, type Row } from "../roster/cells";
+import { GROUP, rolesByHeading, SECTION, type Role } from "../roster/columns";
+import { isMisread } from "../roster/encoding";
+import { isPlaceholder } from "../roster/groups";
 import { indexBy } from "../roster/index-by";
 import { tidy } from "../roster/names";
 import { findHeader, readSheet } from "../roster/sheet";
-import { folderEntries } from "./entries";
+import { cloneCommit } from "./clone";
 import type { Upload } from "./uploads";
 
 const ADDRESS = /^((https?|ssh|git):\/\/|\w[\w.-]*@\w[\w.-]*:)\S+$/;
 
-/** The instructor's own settings, for their login. No address can name a file on this computer, or a program. */
-const cloning = (): NodeJS.ProcessEnv => ({
-    ...process.env,
-    GIT_ALLOW_PROTOCOL: "https:http:ssh:git",
-    GIT_TERMINAL_PROMPT: "0",
-});
+/** Headings, as `headingKey` returns them. */
+const STARTER = /\b(starter|template|skeleton|upstream|vorlage)|^assignment (url|link)$/;
+const REPOSITORY = /\b(repo|git|submission)/;
+const COMMIT = /^((submitted|submission|final|git) ?)?(commit ?(id|hash|sha|url|link)?|sha ?1?|hash|revision|tag)$/;
 
 const CLONES = 4;
 
-async function historyOf(repository: string, commit: string): Promise<Incoming[]> {
-    const head = encodeText(`${commit}\n`);
-    const stored = (await folderEntries(repository)).map(entry => ({ ...entry, path: `.git/${entry.path}` }));
-    return [
-        ...stored.filter(({ path }) => isHistory(path) && path !== ".git/HEAD"),
-        { kind: "file", path: ".git/HEAD", size: head.byteLength, read: () => Promise.resolve(head) },
-    ];
+const isAddress = (cell: string): boolean => ADDRESS.test(cell);
+
+interface Listed {
+    row: Row;
+    address: string;
+    commit: string;
+    /** The cells that may say whose it is. */
+    others: string[];
 }
 
-async function cloned(address: string, folder: string, due: Date | undefined): Promise<Incoming[]> {
-    await rm(folder, { recursive: true, force: true });
-    await runGit(["clone", "--quiet", "--bare", "--template=", "--", address, folder], {
-        env: cloning(),
-        milliseconds: 300_000,
-    });
-    const before = due ? [`--min-age=${Math.floor(due.getTime() / 1_000)}`] : [];
-    const commit = (await runGit(["--git-dir", folder, "rev-list", "-1", "--first-parent", ...before, "HEAD"]))
-        .toString()
-        .trim();
-    if (commit === "")
+/** `repositories`: the columns with such a heading. undefined for a row without a repository. Throws "grades.list-unclear". */
+function listedIn(
+    row: Row,
+    number: number,
+    headings: readonly string[],
+    repositories: readonly number[],
+): Listed | undefined {
+    const column = headings.findIndex(heading => COMMIT.test(heading));
+    const at = column < 0 ? row.findIndex(cell => /^[\da-f]{40}$/i.test(cell)) : column;
+    const candidates = [...row.keys()].filter(
+        place => place !== at && isAddress(row[place]!) && !STARTER.test(headings[place] ?? ""),
+    );
+    const own = candidates.filter(place => repositories.length === 0 || repositories.includes(place));
+    const [address, other] = new Set(own.map(place => row[place]!));
+    if (other !== undefined)
         throw new DrydockError(
-            "project.no-commit",
-            "The repository has no commit before the due date.",
-            "Review it by hand.",
+            "grades.list-unclear",
+            `Row ${number} of the list has two addresses: ${withoutLogin(address!)} and ${withoutLogin(other)}.`,
+            'Give the heading "Repository" to the column of the students\' work, and to no other.',
         );
-    const files = (await commitEntries(folder, commit)).filter(({ path }) => !gitFolderOf(path));
-    return [...files, ...(await historyOf(folder, commit))];
+    if (address === undefined) return undefined;
+    const commit = isBlank(row[at] ?? "") ? "" : row[at]!.replace(/^https?:.*\/commits?\//, "");
+    return { row, address, commit, others: row.filter((cell, place) => cell && place !== at && !isAddress(cell)) };
 }
 
-const addressIn = (row: Row): string | undefined => row.find(cell => ADDRESS.test(cell));
+/** An address may have a password, and goes into the report. */
+const withoutLogin = (text: string): string => text.replace(/(https?:\/\/)[^/\s]*@/g, "$1");
 
 /** Who a row is from. Without headings all its cells count, since a first name or a section alone would merge students. */
-function ownerIn(rows: readonly Row[], header: Row): (row: Row) => { name: string; id: string } {
+function ownerIn(all: readonly Listed[], header: Row): (listed: Listed) => { name: string; id: string } {
     const roles = rolesByHeading(header);
-    const team = header.findIndex(heading => GROUP.test(headingKey(heading)));
+    const [group, section] = [GROUP, SECTION].map(kind => header.findIndex(cell => kind.test(headingKey(cell))));
+    const groupOf = ({ row }: Listed): string => (isPlaceholder(row[group!] ?? "") ? "" : row[group!]!);
+    const groups = indexBy(all, one => (groupOf(one) ? [groupOf(one)] : []));
+    const shareOne = (members: readonly Listed[]): boolean => new Set(members.map(one => one.address)).size === 1;
+    const teamOf = (one: Listed): string =>
+        one.row[section!] && !shareOne(groups.get(groupOf(one))!)
+            ? `${one.row[section!]!} / ${groupOf(one)}`
+            : groupOf(one);
     // a lab group has many repositories
-    const isByTeam = [...indexBy(rows, row => (row[team] ? [row[team]] : [])).values()].every(
-        members => new Set(members.map(addressIn)).size === 1,
-    );
-    return row => {
-        if (isByTeam && row[team]) return { name: row[team], id: "" };
+    const isByTeam = [...indexBy(all.filter(groupOf), one => [teamOf(one)]).values()].every(shareOne);
+    return listed => {
+        if (isByTeam && groupOf(listed)) return { name: teamOf(listed), id: "" };
         const cells = (...wanted: Role[]): string[] =>
-            row.filter((cell, at) => cell && !ADDRESS.test(cell) && wanted.some(role => role === roles[at]));
-        const [id = ""] = cells("id", "email");
+            listed.row.filter((cell, at) => cell && !isAddress(cell) && wanted.some(role => role === roles[at]));
+        const [id = ""] = [...cells("id"), ...cells("email")];
         const name = cells("name")[0] ?? [...cells("first"), ...cells("last")].join(" ");
-        return name ? { name, id } : { name: id || othersIn(row).join(" "), id: "" };
+        return name
+            ? { name, id }
+            : { name: id || listed.others.filter(cell => !isPlaceholder(cell)).join(" "), id: "" };
     };
 }
 
-const othersIn = (row: Row): string[] => row.filter(cell => cell && !ADDRESS.test(cell));
-
-/** `folder`: for the clones. `ignored`: the rows without an address, apart from a header. Throws as `readSheet` does. */
+/**
+ * `folder`: for the clones. `ignored`: the rows without an address, apart from a header. Throws "grades.list-unclear", and as
+ * `readSheet` does.
+ */
 export function uploadsListed(
     list: Uint8Array,
     folder: string,
     due: Date | undefined,
 ): { uploads: Upload[]; ignored: string[] } {
-    const rows = readSheet(list)
-        .rows.map(row => row.flatMap(cell => valueOf(cell).split(/\s+(?=(?:\w+:\/\/|\S+@\S+:))/)))
-        .filter(row => row.some(isFilled));
-    const listed = rows.filter(addressIn);
-    const above = rows.slice(0, Math.max(0, rows.findIndex(addressIn)));
-    const header = above[findHeader(above)?.at ?? above.length - 1];
-    const ownerOf = ownerIn(listed, header ?? []);
+    const sheet = readSheet(list, { name: "The list" });
+    const rows = sheet.rows
+        .map(row => row.map(valueOf))
+        // in plain text, only spaces stand before the address
+        .map(row => (row.some(isAddress) ? row : row.flatMap(cell => cell.split(/\s+(?=(?:\w+:\/\/|\S+@\S+:))/))));
+    const first = rows.findIndex(row => row.some(isAddress));
+    const above = rows.slice(0, Math.max(0, first)).filter(row => row.some(isFilled));
+    const header = above[findHeader(above)?.at ?? above.length - 1] ?? [];
+    const headings = header.map(headingKey);
+    const repositories = headings.flatMap((heading, at) =>
+        REPOSITORY.test(heading) &&
+        !STARTER.test(heading) &&
+        !COMMIT.test(heading) &&
+        rows.some(row => isAddress(row[at] ?? ""))
+            ? at
+            : [],
+    );
+    const found = rows.map((row, at) => listedIn(row, at + 1, headings, repositories));
+    const listed = found.filter(one => one !== undefined);
+    const ownerOf = ownerIn(listed, header);
     const inTurn = pLimit(CLONES);
-    const uploads = listed.map((row, index): Upload => {
-        const address = addressIn(row)!;
-        // it may have a password, and goes into the report
-        const path = address.replace(/^(https?:\/\/)[^/]*@/, "$1");
-        const { name, id } = ownerOf(row);
+    const uploads = listed.map((one, index): Upload => {
+        const path = withoutLogin(one.address);
+        const { name, id } = ownerOf(one);
+        if (isMisread(name, sheet.encoding))
+            throw new DrydockError(
+                "grades.list-unclear",
+                `The list is not in UTF-8, UTF-16 or Windows-1252: the name in row ${found.indexOf(one) + 1} reads "${name}".`,
+                'Save it as "CSV UTF-8".',
+            );
         const repository = path
             .replace(/(\.git)?\/?$/, "")
             .split(/[/:]/)
             .slice(-2)
             .join("/");
-        let entries: Promise<Incoming[]> | undefined;
+        let clone: ReturnType<typeof cloneCommit> | undefined;
+        const cloned = () =>
+            (clone ??= inTurn(() => cloneCommit(one.address, join(folder, String(index)), { named: one.commit, due })));
         return {
             path,
             id,
-            submitter: { name: name || repository, folders: othersIn(row) },
-            entries: () => (entries ??= inTurn(() => cloned(address, join(folder, String(index)), due))),
+            submitter: { name: name || repository, folders: one.others },
+            entries: async () => (await cloned()).entries,
+            commit: async () => (await cloned()).commit,
         };
     });
-    return { uploads, ignored: rows.filter(row => row !== header && !addressIn(row)).map(row => tidy(row.join(" "))) };
+    const ignored = rows.filter((row, at) => row !== header && !found[at] && row.some(isFilled));
+    return { uploads, ignored: ignored.map(row => withoutLogin(tidy(row.join(" ")))) };
 }

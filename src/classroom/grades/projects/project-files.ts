@@ -1,4 +1,5 @@
 /** Finds the project in what a student submitted: in a zip, in a folder within that, or among several attempts. */
+import { basename } from "node:path";
 import { isSubmitted } from "../../../course/project/submitted-files";
 import { foldersAbove } from "../../../course/workspace/saved-files";
 import { gitFolderOf, isHistory } from "../../../course/workspace/transfer/git-history";
@@ -13,6 +14,7 @@ import { TOTAL_LIMIT } from "../../../course/workspace/workspace";
 import { DrydockError } from "../../../shared/errors";
 import { english } from "../../../shared/i18n/translate";
 import { HAND_IN_ENDING, HAND_IN_LIMIT, readHandIn } from "../../hand-in/hand-in";
+import { ADJUSTMENTS_FILE } from "../adjustments";
 import { entriesIn, zipEntries } from "./entries";
 
 export interface WantedProject {
@@ -34,21 +36,24 @@ const DOCUMENT = /\.(md|txt|pdf|docx?|odt|html|png|jpe?g|mp4)$/i;
 const ARCHIVE = /\.(zip|tar|tgz|gz|xz|bz2|7z|rar)$/i;
 const ZIP_DEPTH = 3;
 
+export const isPackage = ({ path }: Incoming): boolean => ARCHIVE.test(path) || path.includes(HAND_IN_ENDING);
+export const isDocument = ({ path }: Incoming): boolean => DOCUMENT.test(path);
+
 /** Bytes. */
 const HISTORY_LIMIT = 5 * TOTAL_LIMIT;
 
 const inNaturalOrder = new Intl.Collator("en", { numeric: true }).compare;
 
 /** Compose reads any of four names. */
-const keyOf = (path: string): string => path.toLowerCase().replace(/(docker-)?compose\.ya?ml$/, "compose");
+export const pathKey = (path: string): string => path.toLowerCase().replace(/(docker-)?compose\.ya?ml$/, "compose");
 
 /** The folders that have the most of the project's files, and of those the shallowest. Documents only break a tie. */
 export function rootsOf(entries: readonly Incoming[], { paths }: Pick<WantedProject, "paths">): string[] {
-    const wanted = new Set(paths.map(keyOf));
+    const wanted = new Set(paths.map(pathKey));
     const scores = new Map<string, number>();
     for (const { path } of entries.filter(entry => entry.path.length <= 1_000 && isSubmitted(entry.path)))
         for (const root of ["", ...foldersAbove(path).map(folder => `${folder}/`)])
-            if (wanted.has(keyOf(path.slice(root.length))))
+            if (wanted.has(pathKey(path.slice(root.length))))
                 scores.set(root, (scores.get(root) ?? 0) + (DOCUMENT.test(path) ? 1 : 1_000));
     const depthOf = (root: string): number => root.split("/").length;
     const ranked = [...scores].sort(([one, first], [other, second]) => second - first || depthOf(one) - depthOf(other));
@@ -88,10 +93,9 @@ async function unwrapped(
     notes: string[],
     depth: number,
 ): Promise<Incoming[]> {
-    const isPackage = ({ path }: Incoming): boolean => ARCHIVE.test(path) || path.includes(HAND_IN_ENDING);
     const packages = entries.filter((entry): entry is IncomingFile => entry.kind === "file" && isPackage(entry));
     // a zip among a project's own files is its data
-    if (packages.length > 0 && entries.every(entry => isPackage(entry) || DOCUMENT.test(entry.path))) {
+    if (packages.length > 0 && entries.every(entry => isPackage(entry) || isDocument(entry))) {
         const last = packages.at(-1)!;
         if (packages.length > 1) notes.push(`Of ${packages.length} archives, ${last.path} was marked.`);
         if (depth >= ZIP_DEPTH) throw unusable(`Its zips are nested more than ${ZIP_DEPTH} deep.`);
@@ -124,6 +128,8 @@ export async function findProject(entries: readonly Incoming[], wanted: WantedPr
         notes.push(
             `Left out: ${english("{count} {count, plural, one {link} other {links}}", { count: links.length })}, such as ${links[0]!}.`,
         );
+    if (entries.concat(project).some(({ path }) => basename(path) === ADJUSTMENTS_FILE))
+        notes.push(`It has a file ${ADJUSTMENTS_FILE}, which was not applied: only staff can override marks.`);
     const history = project.filter(
         (entry): entry is IncomingFile =>
             entry.kind === "file" &&

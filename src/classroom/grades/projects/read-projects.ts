@@ -1,9 +1,11 @@
 /** Reads the submissions to one project as hand-ins, so that the rest of `grades` treats both alike. */
-import { createHash } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
+import { createHash, randomUUID } from "node:crypto";
+import { mkdir, readFile, rm, stat } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import pLimit from "p-limit";
 import { noProgress } from "../../../course/runner/progress/progress";
+import type { Incoming } from "../../../course/workspace/transfer/incoming";
 import { asDrydockError, DrydockError, messageOf } from "../../../shared/errors";
 import { HAND_IN_ENDING } from "../../hand-in/hand-in";
 import type { Outline } from "../../outline/outline";
@@ -17,7 +19,7 @@ import { uploadsIn, type Upload } from "./uploads";
 
 export interface ProjectSource extends WantedProject {
     lesson: Outline;
-    /** The folder of the results. It is not read, and takes the clones. */
+    /** The folder of the results. It is not read. */
     output: string;
     /** For a list of git addresses. */
     due: Date | undefined;
@@ -42,6 +44,7 @@ async function submissionOf(upload: Upload, order: number, project: ProjectSourc
         ({ files, notes }) => ({ digest: digestOfFiles(files), notes, unreadable: undefined }),
         (thrown: unknown) => ({ digest: `unreadable ${path}`, notes: [], unreadable: tidy(messageOf(thrown)) }),
     );
+    const commit = first.unreadable === undefined ? await upload.commit?.() : undefined;
     const progress = noProgress(lesson);
     const head = {
         student: { name: submitter.name ?? submitter.letters ?? submitter.lmsId ?? "", id: upload.id ?? "" },
@@ -54,7 +57,7 @@ async function submissionOf(upload: Upload, order: number, project: ProjectSourc
         path: tidy(path),
         submitter,
         digest: first.digest,
-        project: { notes: first.notes.map(tidy), unreadable: first.unreadable },
+        project: { notes: first.notes.map(tidy), unreadable: first.unreadable, commit },
         lessons: [{ id: lesson.id, progress, versions: [], recorded: [] }],
         async open() {
             const read = first.unreadable === undefined ? await found() : undefined;
@@ -65,23 +68,31 @@ async function submissionOf(upload: Upload, order: number, project: ProjectSourc
 }
 
 /** undefined for hand-ins, which name their students themselves. */
-async function uploadsAt(source: string, project: ProjectSource): Promise<ReturnType<typeof uploadsIn> | undefined> {
+async function uploadsAt(
+    source: string,
+    project: ProjectSource,
+    clones: string,
+): Promise<Awaited<ReturnType<typeof uploadsIn>> | undefined> {
     const isFolder = (await stat(source)).isDirectory();
     if (source.endsWith(HAND_IN_ENDING)) return undefined;
-    if (!isFolder && !/\.zip$/i.test(source))
-        return uploadsListed(await readFile(source), join(project.output, "clones"), project.due);
+    if (!isFolder && !/\.zip$/i.test(source)) {
+        const listed = uploadsListed(await readFile(source), clones, project.due);
+        await mkdir(clones, { mode: 0o700 });
+        return listed;
+    }
     if (project.due)
         throw new DrydockError("grades.due", "--due applies only to a list of git addresses.", "Leave it out.");
     const entries = isFolder ? await folderEntries(source, project.output) : await zipFileEntries(source);
-    const isExport = entries.some(({ path }) => path === ADJUSTMENTS_FILE);
-    return isExport || entries.every(({ path }) => path.endsWith(HAND_IN_ENDING))
-        ? undefined
-        : uploadsIn(entries, basename(source), project);
+    const isHandIn = ({ path }: Incoming): boolean => path.endsWith(HAND_IN_ENDING);
+    const isExport = entries.some(({ path }) => path === ADJUSTMENTS_FILE) && entries.some(isHandIn);
+    return isExport || entries.every(isHandIn) ? undefined : uploadsIn(entries, basename(source), project);
 }
 
 /** undefined if `source` is for `readSubmissions`. A submission that cannot be read says why, and never stops the others. */
 export async function readProjects(source: string, project: ProjectSource): Promise<Submissions | undefined> {
-    const found = await uploadsAt(source, project).catch((thrown: unknown) => {
+    // not in the output folder, which a mistake in the input must leave as it is
+    const clones = join(tmpdir(), `drydock-clones-${randomUUID()}`);
+    const found = await uploadsAt(source, project, clones).catch((thrown: unknown) => {
         throw asDrydockError(
             thrown,
             "grades.missing",
@@ -94,5 +105,6 @@ export async function readProjects(source: string, project: ProjectSource): Prom
     const read = await Promise.all(
         found.uploads.map((upload, order) => inTurn(() => submissionOf(upload, order, project))),
     );
-    return { read, damaged: [], ignored: found.ignored, submitterOf: () => ({}) };
+    const close = (): Promise<void> => rm(clones, { recursive: true, force: true });
+    return { read, damaged: [], ignored: found.ignored, submitterOf: () => ({}), close };
 }

@@ -5,8 +5,10 @@ import { indexBy } from "../roster/index-by";
 import { tidy } from "../roster/names";
 import { readingsOf, type Submitter } from "../submissions/lms-names";
 import { submittersAmong } from "../submissions/submitter";
-import { entriesIn } from "./entries";
-import { commonFolder, rootsOf, type WantedProject } from "./project-files";
+import type { MarkedCommit } from "../submissions/submissions";
+import { withOwnNames } from "./canvas-names";
+import { entriesIn, zipEntries } from "./entries";
+import { commonFolder, isDocument, rootsOf, type WantedProject } from "./project-files";
 
 export interface Upload {
     /** From a list, which may have two students of one name. */
@@ -16,6 +18,8 @@ export interface Upload {
     submitter: Submitter;
     /** The oldest file first. */
     entries(): Promise<Incoming[]>;
+    /** Of a repository. */
+    commit?(): Promise<MarkedCommit>;
 }
 
 const PACKAGE = new RegExp(`(\\.(zip|tar|tar\\.gz|tgz|7z|rar)|\\${HAND_IN_ENDING})$`, "i");
@@ -32,12 +36,10 @@ function lmsPart({ path }: Incoming, { lms }: Submitter): { attempt: string; own
     const { length } = readings[at]!;
     const attempt = [...parts.slice(0, at), parts[at]!.slice(0, length)].join("/");
     if (at < parts.length - 1) return { attempt, own: parts.slice(at + 1).join("/") };
-    const own = parts[at]!.slice(length).replace(lms === "moodle" ? /^[a-z]+_/ : /^ - /, "");
-    // Canvas numbers a file that the student has uploaded before
-    return { attempt, own: lms === "canvas" ? own.replace(/-\d{1,2}(?=\.\w+$|$)/, "") : own };
+    return { attempt, own: parts[at]!.slice(length).replace(lms === "moodle" ? /^[a-z]+_/ : /^ - /, "") };
 }
 
-function fromLms(files: readonly { entry: Incoming; submitter: Submitter }[]): Upload[] {
+function fromLms(files: readonly { entry: Incoming; submitter: Submitter }[], wanted: WantedProject): Upload[] {
     const parted = files.map(({ entry, submitter }) => ({ entry, submitter, ...lmsPart(entry, submitter) }));
     // Canvas has an id for each file, and none for the attempt
     const attempts = indexBy(parted, ({ submitter, attempt }) => [
@@ -53,7 +55,11 @@ function fromLms(files: readonly { entry: Incoming; submitter: Submitter }[]): U
         const entries = own
             .filter(file => latest.get(file.own) === file)
             .map(file => ({ ...file.entry, path: file.own }));
-        return { path: own.length === 1 ? entry.path : attempt, submitter, entries: () => Promise.resolve(entries) };
+        return {
+            path: own.length === 1 ? entry.path : attempt,
+            submitter,
+            entries: async () => (submitter.lms === "canvas" ? withOwnNames(entries, wanted) : entries),
+        };
     });
 }
 
@@ -62,21 +68,38 @@ const named = (path: string, entries: readonly Incoming[]): Upload => {
     return { path, submitter: { name, folders: [name] }, entries: () => Promise.resolve(entries.toSorted(byPath)) };
 };
 
+/** Whether the archives in what looks like one project are students' submissions, beside a copy of some of its files. */
+async function holdsSubmissions(entries: readonly Incoming[], wanted: WantedProject): Promise<boolean> {
+    const packages = entries.filter(({ path }) => PACKAGE.test(path));
+    if (packages.some(({ path }) => readingsOf(path, true).length > 0)) return true;
+    if (packages.length < 2) return false;
+    const hasProject = (some: readonly Incoming[]): boolean =>
+        rootsOf(
+            some.filter(entry => !isDocument(entry)),
+            wanted,
+        ).length > 0;
+    if (!hasProject(entries)) return true;
+    let projects = 0;
+    for (const entry of packages) {
+        // an archive that cannot be read may be the project's data
+        if (entry.kind === "file" && hasProject(await zipEntries(entry).catch(() => []))) projects++;
+        if (projects > 1) return true;
+    }
+    return false;
+}
+
 /** `source`: the name of what the instructor gave. `ignored`: files that are nobody's submission. */
-export function uploadsIn(
+export async function uploadsIn(
     all: readonly Incoming[],
     source: string,
     wanted: WantedProject,
-): { uploads: Upload[]; ignored: string[] } {
+): Promise<{ uploads: Upload[]; ignored: string[] }> {
     const roots = rootsOf(all, wanted);
     const wrapping = commonFolder(all).split("/").slice(0, -1);
     const lmsDepth = wrapping.findIndex(part => readingsOf(part, false).length > 0);
     // the folders around a whole download, but not the one that is named after its only student
     const isOneProject = roots.length === 1 && commonFolder(all).startsWith(roots[0]!) && lmsDepth < 0;
-    if (
-        isOneProject &&
-        !entriesIn(all, roots[0]!).some(({ path }) => PACKAGE.test(path) && readingsOf(path, true).length > 0)
-    )
+    if (isOneProject && !(await holdsSubmissions(entriesIn(all, roots[0]!), wanted)))
         return {
             uploads: [named(roots[0]!.split("/").at(-2) === undefined ? source : wrapping[0]!, all)],
             ignored: [],
@@ -102,5 +125,5 @@ export function uploadsIn(
         else if (PACKAGE.test(top)) uploads.push(named(top, own));
         else ignored.push(tidy(top));
     }
-    return { uploads: [...fromLms(ofLms), ...uploads], ignored };
+    return { uploads: [...fromLms(ofLms, wanted), ...uploads], ignored };
 }

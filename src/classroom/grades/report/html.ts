@@ -102,6 +102,7 @@ ${titled(
     sentences(({ flags }) => flags),
 )}
 ${titled("Overrides and late work", sentences(adjustmentNotes))}
+${titled("Rows of marks.csv that are kept, and do not count", grades.uncounted ?? [])}
 <h2 id="marks">Marks</h2>
 <div class="scroll" tabindex="0" role="group" aria-labelledby="marks"><table>
 <thead><tr><th scope="col">Student</th><th scope="col">Total, of ${possibleTotal(grades)}</th>
@@ -139,7 +140,7 @@ function itemRow({ id, title, points, possible, verdict, unmarked, marked }: Ste
         : verdict && { verified: "passed", failed: "failed", "not-verified": "needs review" }[verdict.status];
     const words = marked === undefined ? (tested ?? "not marked") : "marked by hand";
     return markup`
-<tr><th scope="row">${result?.title ?? title}</th><td>${unmarked ? "–" : points} of ${possible}</td><td>${words}<small>${verdict?.why}</small></td><td></td></tr>`;
+<tr><th scope="row">${title}</th><td>${unmarked ? "–" : points} of ${possible}</td><td>${words}<small>${verdict?.why}</small></td><td></td></tr>`;
 }
 
 function stepRow({

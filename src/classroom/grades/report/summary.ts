@@ -1,6 +1,6 @@
 import { sumPoints } from "../../../course/runner/scoring/score";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
-import { pointsOf } from "../marks";
+import { commitNote, pointsOf } from "../marks";
 import { describe } from "../roster/match";
 import { fullName } from "../students";
 import { adjustmentNotes, possibleTotal, problemsOf } from "./tables";
@@ -26,7 +26,9 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
         ...grades.layouts.notes,
         ...section(
             "Students",
-            sentences(student => [total(student)]),
+            sentences(student => [
+                [total(student), ...[...student.marks.values()].flatMap(mark => commitNote(mark) ?? [])].join(". "),
+            ]),
         ),
         ...section(
             "Files that could not be read",
@@ -34,6 +36,7 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
         ),
         ...section("Other files, which were ignored", ignored),
         ...section("Overrides and late work", sentences(adjustmentNotes)),
+        ...section("Rows of marks.csv that are kept, and do not count", grades.uncounted ?? []),
         ...section("To review", sentences(problemsOf)),
         ...section(
             "Possible copies",

@@ -5,7 +5,7 @@ import { exportMarks, writeCsv, type ExportOptions, type FilledGradebook } from 
 import { totalOf, type GradedStudent, type Grades } from "../grades";
 import { possibleIn } from "../marking/mark";
 import { adjustmentsOf, pointsOf, reasonsOf } from "../marks";
-import type { Roster } from "../roster/roster";
+import { shownId, type Roster } from "../roster/roster";
 
 export const possibleTotal = ({ lessons }: Grades): number => sumPoints(lessons.map(possibleIn));
 
@@ -45,8 +45,8 @@ export function gradesCsv(grades: Grades): Bytes {
             student.submissions.map(({ path }) => path).join("; "),
         ];
     };
-    const absent = missing.map(({ name, ids }) =>
-        header.map((heading, at) => [name, ids[0]][at] ?? (heading === "Notes" ? "No hand-in." : undefined)),
+    const absent = missing.map(one =>
+        header.map((heading, at) => [one.name, shownId(one)][at] ?? (heading === "Notes" ? "No hand-in." : undefined)),
     );
     return writeCsv([header, ...students.map(row), ...absent]);
 }
@@ -78,6 +78,7 @@ export const gradesJson = (grades: Grades, gradebookNotes: readonly string[] = [
         marks: [...student.marks].map(([{ id }, mark]) => ({
             lesson: id,
             file: mark.submission.path,
+            commit: mark.submission.project?.commit?.id,
             ...pointsOf(mark),
         })),
         unmatched: student.unmatched,
@@ -88,6 +89,7 @@ export const gradesJson = (grades: Grades, gradebookNotes: readonly string[] = [
     missing: grades.missing.map(({ name, ids }) => ({ name, ids })),
     damaged: grades.damaged,
     ignored: grades.ignored,
+    uncounted: grades.uncounted ?? [],
     layouts: grades.layouts,
     gradebookNotes,
 });

@@ -2,7 +2,8 @@
 import { indexBy } from "./index-by";
 import { LMS_NAMES, type Lms } from "./layouts/layout";
 import { foldWords, idKey, lettersOf, nameKey, spellingsOf, words } from "./names";
-import { hasName, type Roster, type RosterStudent } from "./roster";
+import { hasName, sectionCell, type Roster, type RosterStudent } from "./roster";
+import { teamFinder, type Team } from "./teams";
 
 /** Who submitted a file, as far as its path tells. */
 export interface Account {
@@ -40,7 +41,7 @@ export type Match =
           student: RosterStudent;
           by: Evidence;
           /** If it is a group's work. `student` is one of the members. */
-          group?: Group;
+          group?: Team;
           /** Why the instructor should confirm it; a sentence. */
           doubt?: string;
       }
@@ -50,18 +51,14 @@ export type Match =
           why: string;
       };
 
-interface Group {
-    name: string;
-    members: RosterStudent[];
-}
-
 const ADD_GROUPS = 'If it is a group, give the roster a column "Group" with that name for each member.';
 
 /** The student with the id that tells them from others of their name. */
 export const describe = ({ name, ids: [id] }: RosterStudent): string =>
     id === undefined || id === name ? name : `${name} (${id})`;
 
-export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): (person: Person) => Match {
+export function matcher(roster: Roster | Pick<Roster, "students" | "kind">): (person: Person) => Match {
+    const { students, kind } = roster;
     const ids = indexBy(students, student => student.ids.map(idKey));
     const users = indexBy(students, student => student.ids.flatMap(id => idKey(id).match(/^[^@]+(?=@)/) ?? []));
     const lmsIds = indexBy(students, ({ lmsId }) => (lmsId === undefined ? [] : [idKey(lmsId)]));
@@ -71,8 +68,7 @@ export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): 
     const joinedNames = indexBy(students, ({ name }) => [joinedKey(name)]);
     const nameWords = indexBy(students, ({ name }) => foldWords(name));
     const spellings = indexBy(students.filter(hasName), ({ name }) => spellingsOf(name));
-    const groups = indexBy(students, student => student.groups.flatMap(cell => [cell, ...cell.split(/[,;] ?/)]));
-    const groupNames = indexBy([...groups.keys()], name => [lettersOf(name)]);
+    const teamsNamed = teamFinder(students, student => ("sheet" in roster ? sectionCell(roster, student) : ""));
     const rosterLms = kind === "moodle-worksheet" ? "moodle" : kind;
 
     const byId = (id = "") => ids.get(idKey(id)) ?? users.get(idKey(id)) ?? [];
@@ -105,14 +101,6 @@ export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): 
             : no(`The ID belongs to ${list(identified)}, but the name differs.`);
     };
 
-    const groupNamed = (written = ""): Group | undefined => {
-        const found = groupNames.get(lettersOf(written)) ?? [];
-        // "Team 1-1" is not "Team 11"
-        const same = narrow(found, name => words(name).join() === words(written).join());
-        if (new Set(same.map(name => words(name).join())).size !== 1) return undefined;
-        return { name: same[0]!, members: [...new Set(same.flatMap(name => groups.get(name)!))] };
-    };
-
     /** For a roster that has the ids of the archive's LMS. */
     const byLmsId = (person: Person, account: Account): Match => {
         const { lmsId = "", userNames = [lmsId], name, letters, anonymous } = account;
@@ -130,7 +118,8 @@ export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): 
             const group = student.groups.find(one =>
                 spellingsOf(student.name).some(own => lettersOf(one) + own === lettersOf(written)),
             );
-            return group === undefined ? match : { ...match, group: { name: group, members: [student] } };
+            const team = teamsNamed(group).find(({ members }) => members.includes(student));
+            return team ? { ...match, group: { ...team, members: [student] } } : match;
         }
         if (byName(written).includes(student)) return match;
         // "Participant", in the worksheet's language
@@ -168,10 +157,13 @@ export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): 
 
     const byAccountOrGroup = (person: Person, account: Account): Match => {
         const alone = byAccount(person, account);
-        const group = groupNamed(account.group ?? account.name ?? account.letters ?? account.userNames?.at(-1));
+        const teams = teamsNamed(account.group ?? account.name ?? account.letters ?? account.userNames?.at(-1));
         const isPerson = alone.student && alone.by !== "typed" && alone.doubt === undefined;
-        if (group && (!isPerson || group.members.includes(alone.student)))
-            return { student: group.members[0]!, by: "name", group };
+        const inFolder = account.folders?.map(teamsNamed).find(some => some.length === 1)?.[0];
+        const fitting = isPerson
+            ? teams.filter(({ members }) => members.includes(alone.student))
+            : narrow(teams, team => team === inFolder);
+        if (fitting.length > 0) return onlyTeam(fitting);
         return alone.student && account.group !== undefined
             ? { ...alone, doubt: `They submitted it for ${account.group}. ${ADD_GROUPS}` }
             : alone;
@@ -182,9 +174,9 @@ export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): 
         const typed = byTyped(person);
         const identified = ids.get(idKey(name));
         const inFolder = identified ?? byName(name);
-        const group = inFolder.length === 0 && groupNamed(name);
+        const teams = inFolder.length === 0 ? teamsNamed(name) : [];
         // a project's folder has no other name than its own, which may be a team's
-        if (group && person.name === name) return { student: group.members[0]!, by: "name", group };
+        if (teams.length > 0 && person.name === name) return onlyTeam(teams);
         const named = inFolder.length > 0 ? inFolder : [...new Set(hints.flatMap(byName))];
         if (named.length === 0) return typed;
         // the folder "3" may be the third lab's
@@ -226,6 +218,14 @@ const resembles = (student: RosterStudent, name: string): boolean =>
 const list = (students: readonly RosterStudent[]): string => students.slice(0, 5).map(describe).join(" or ");
 
 const no = (why: string): Match => ({ student: undefined, why });
+
+function onlyTeam(teams: readonly Team[]): Match {
+    const [group, other] = teams as [Team, Team?];
+    if (!other) return { student: group.members[0]!, by: "name", group };
+    return no(
+        `Several sections have a group ${group.group}. Put the work into a folder such as "${group.name.replace(" / ", " ")}". If they are one team, give its members one section.`,
+    );
+}
 
 function only(
     students: readonly RosterStudent[],

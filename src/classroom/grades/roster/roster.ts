@@ -2,7 +2,7 @@
 import { DrydockError } from "../../../shared/errors";
 import { english } from "../../../shared/i18n/translate";
 import { headingKey, isBlank, isEmail, isFilled, valueOf, type Row } from "./cells";
-import { GROUP, rolesByContent, rolesByHeading, type Role } from "./columns";
+import { GROUP, rolesByContent, rolesByHeading, SECTION, type Role } from "./columns";
 import { isMisread } from "./encoding";
 import { blackboard } from "./layouts/blackboard";
 import { brightspace } from "./layouts/brightspace";
@@ -101,6 +101,12 @@ export function readRoster(bytes: Uint8Array): Roster {
 
 /** Their student number or user name, or else their email address. */
 export const shownId = ({ ids }: RosterStudent): string | undefined => ids.find(id => !id.includes("@")) ?? ids[0];
+
+/** The first, if the student is listed once for each of several; "" if there is none. */
+export function sectionCell({ sheet, header }: Roster, { rows }: RosterStudent): string {
+    const headings = header === undefined ? [] : sheet.rows[header]!;
+    return valueOf(sheet.rows[rows[0]!]![headings.findIndex(heading => SECTION.test(headingKey(valueOf(heading))))]);
+}
 
 /** Whether the roster gives more than ids. */
 export const hasName = ({ name, ids }: RosterStudent): boolean => !ids.includes(name);

@@ -38,18 +38,28 @@ export const PLAIN_CSV: Omit<Sheet, "rows"> = {
     encoding: { name: "utf-8", bom: true },
 };
 
+export interface SheetKind {
+    /** The subject of a message. */
+    name: string;
+    rowLimit: number;
+    byteLimit: number;
+}
+
+const ROSTER: SheetKind = { name: "The roster", rowLimit: ROW_LIMIT, byteLimit: ROSTER_LIMIT };
+
 /** Throws "roster.spreadsheet", "roster.too-large" or "roster.unreadable". */
-export function readSheet(bytes: Uint8Array): Sheet {
-    if (bytes.byteLength > ROSTER_LIMIT) throw tooLarge(`${ROSTER_LIMIT >> 20} MiB`);
-    const sheet = isWorkbook(bytes) ? sheetOfWorkbook(bytes) : sheetOfText(bytes);
-    if (sheet.rows.length > ROW_LIMIT) throw tooLarge(`${ROW_LIMIT} rows`);
-    if (sheet.rows.some(row => row.length > COLUMN_LIMIT)) throw tooLarge(`${COLUMN_LIMIT} columns`);
+export function readSheet(bytes: Uint8Array, other: Partial<SheetKind> = {}): Sheet {
+    const kind = { ...ROSTER, ...other };
+    if (bytes.byteLength > kind.byteLimit) throw tooLarge(kind, `${kind.byteLimit >> 20} MiB`);
+    const sheet = isWorkbook(bytes) ? sheetOfWorkbook(bytes, kind) : sheetOfText(bytes, kind);
+    if (sheet.rows.length > kind.rowLimit) throw tooLarge(kind, `${kind.rowLimit} rows`);
+    if (sheet.rows.some(row => row.length > COLUMN_LIMIT)) throw tooLarge(kind, `${COLUMN_LIMIT} columns`);
     return sheet;
 }
 
 /** The first that lists people: a cover sheet may come before it. */
-function sheetOfWorkbook(bytes: Uint8Array): Sheet {
-    const sheets = readWorkbook(bytes, ROW_LIMIT + 1).filter(({ rows }) => rows.some(row => row.some(isFilled)));
+function sheetOfWorkbook(bytes: Uint8Array, { name, rowLimit }: SheetKind): Sheet {
+    const sheets = readWorkbook(bytes, rowLimit + 1, name).filter(({ rows }) => rows.some(row => row.some(isFilled)));
     const sheet =
         sheets.find(
             ({ rows }) => (findHeader(rows)?.known ?? 0) > 1 || rows.filter(row => row.some(isEmail)).length > 1,
@@ -59,19 +69,20 @@ function sheetOfWorkbook(bytes: Uint8Array): Sheet {
     return { ...PLAIN_CSV, rows: [], ...sheet };
 }
 
-function sheetOfText(bytes: Uint8Array): Sheet {
+function sheetOfText(bytes: Uint8Array, kind: SheetKind): Sheet {
     const { text: whole, encoding } = decode(bytes);
     if (/[\0-\x08]/.test(whole) || /^\s*(%PDF-|\{\\rtf|<[!?a-z]|\{\s*"|\[\s*[{"])/i.test(whole))
-        throw unreadable("it is not a workbook, a CSV file or a plain list", SAVE_AS_CSV);
+        throw unreadable(kind, "it is not a workbook, a CSV file or a plain list", SAVE_AS_CSV);
     const [preamble = "", declared] = /^"?sep=([^\r\n])"?[,;\t]*(?:\r\n|\r|\n)/i.exec(whole) ?? [];
     // DOS programs end a file with Ctrl-Z
     const text = whole.slice(preamble.length, whole.endsWith("\x1a") ? -1 : undefined);
     const delimiter = declared ?? detectDelimiter(text);
-    const rows = rowsOf(text, delimiter, ROW_LIMIT + 1);
+    const rows = rowsOf(text, delimiter, kind.rowLimit + 1);
     if (rows instanceof CsvError)
         throw unreadable(
+            kind,
             `a quotation mark after row ${String(rows.records)} is never closed`,
-            "Correct that row, or export the roster again.",
+            "Correct that row, or save the file again.",
             rows,
         );
     return { rows, delimiter, preamble, newline: /\r\n|\r|\n/.exec(text)?.[0] ?? "\n", encoding };
@@ -133,8 +144,8 @@ function detectDelimiter(text: string): string {
 
 const SAVE_AS_CSV = 'Open it in your spreadsheet program and save it as "CSV UTF-8", or export CSV from your LMS.';
 
-const unreadable = (why: string, advice: string, cause?: unknown) =>
-    new DrydockError("roster.unreadable", `The roster cannot be read: ${why}.`, advice, { cause });
+const unreadable = ({ name }: SheetKind, why: string, advice: string, cause?: unknown) =>
+    new DrydockError("roster.unreadable", `${name} cannot be read: ${why}.`, advice, { cause });
 
-const tooLarge = (limit: string) =>
-    new DrydockError("roster.too-large", `The roster has more than ${limit}.`, "Export one course or section only.");
+const tooLarge = ({ name }: SheetKind, limit: string) =>
+    new DrydockError("roster.too-large", `${name} has more than ${limit}.`, "Export one course or section only.");

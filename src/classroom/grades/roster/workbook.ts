@@ -14,7 +14,11 @@ const signatureOf = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0,
 export const isWorkbook = (bytes: Uint8Array): boolean => [ZIP, COMPOUND_FILE].includes(signatureOf(bytes));
 
 /** The visible sheets, each cut after `rowLimit` rows. Throws "roster.spreadsheet". */
-export function readWorkbook(bytes: Uint8Array, rowLimit: number): { name: string; rows: string[][] }[] {
+export function readWorkbook(
+    bytes: Uint8Array,
+    rowLimit: number,
+    subject: string,
+): { name: string; rows: string[][] }[] {
     try {
         if (signatureOf(bytes) === ZIP && unpackedSize(bytes) > UNPACKED_LIMIT)
             throw new Error(`it unpacks to more than ${UNPACKED_LIMIT >> 20} MiB`);
@@ -27,7 +31,7 @@ export function readWorkbook(bytes: Uint8Array, rowLimit: number): { name: strin
     } catch (cause) {
         throw new DrydockError(
             "roster.spreadsheet",
-            `The roster cannot be read as a workbook: ${messageOf(cause)}.`,
+            `${subject} cannot be read as a workbook: ${messageOf(cause)}.`,
             'Export it again, or save it as "CSV UTF-8" without a password.',
             { cause },
         );

@@ -27,9 +27,18 @@ export interface Submission extends Omit<HandIn, "lessons"> {
     /** `versions`: the readable part of `progress`. `recorded`: from the lesson's recordings. */
     lessons: { id: string; progress: unknown; versions: VersionProgress[]; recorded: PassSource[] }[];
     /** If it is a project's files. `notes`: sentences. `unreadable`: why there are none. */
-    project?: { notes: string[]; unreadable: string | undefined };
+    project?: { notes: string[]; unreadable: string | undefined; commit?: MarkedCommit | undefined };
     /** Reads all of it. */
     open(): Promise<HandIn>;
+}
+
+export interface MarkedCommit {
+    id: string;
+    /** Milliseconds since 1970, by the student's clock. */
+    at: number;
+    /** How many commits of any branch are newer. */
+    later: number;
+    isLate: boolean;
 }
 
 export interface FileProblem {
@@ -44,8 +53,10 @@ export interface Submissions {
     ignored: string[];
     /** Who submitted any of these files. */
     submitterOf: (path: string) => Submitter;
-    /** If the hand-ins are a board's export. */
-    adjustments?: Adjustments | undefined;
+    /** If the hand-ins claim to be a board's export. A student can make that claim too: see `withOrigin`. */
+    adjustments?: (Adjustments & { path: string }) | undefined;
+    /** Deletes temporary files, after which no submission can be opened. */
+    close?(): Promise<void>;
 }
 
 /** Who submitted a file is decided when all names are known. */
@@ -83,13 +94,14 @@ export async function readSubmissions(source: string, skip?: string): Promise<Su
     const paths = [...[...read, ...damaged].map(({ path }) => path), ...ignored];
     const submitterOf = submittersAmong(paths, reader.zips, basename(source));
     const all = read.map(one => ({ ...one, submitter: submitterOf(one.path) }));
-    // A student can submit such a file too, but cannot know the digest of every classmate's hand-in.
-    const [adjustments] = [...reader.adjustments.values()]
+    const [adjustments] = [...reader.adjustments]
+        .map(([path, found]) => ({ ...found, path }))
         .filter(({ evidence, handIns = {} }) =>
             all.every(({ digest, submitter }) => digest in (evidence ?? handIns) && !submitter.lms),
         )
         .sort((one, other) => other.at - one.at);
-    if (!adjustments) for (const path of reader.adjustments.keys()) damaged.push({ path, why: NOT_ONE_EXPORT });
+    for (const path of reader.adjustments.keys())
+        if (path !== adjustments?.path) damaged.push({ path, why: adjustments ? OTHER_EXPORT : NOT_ONE_EXPORT });
     return {
         read: all.map(one => ({ ...one, classNumber: adjustments?.evidence?.[one.digest]?.student })),
         damaged,
@@ -101,6 +113,30 @@ export async function readSubmissions(source: string, skip?: string): Promise<Su
 
 const NOT_ONE_EXPORT =
     "Its overrides and lateness were not applied, because some hand-ins are not from this export of the board. Grade the board's zip by itself.";
+
+const OTHER_EXPORT = "Its overrides and lateness were not applied, because those of another export were.";
+
+/**
+ * Nothing in a zip proves that a board wrote it, so the instructor says where it is from before its decisions count, or are
+ * left out. Throws "grades.origin-unknown" if they have not.
+ */
+export function withOrigin(submissions: Submissions, isFromBoard: boolean | undefined): Submissions {
+    const { adjustments, read, damaged } = submissions;
+    if (!adjustments || isFromBoard) return submissions;
+    const { path } = adjustments;
+    if (isFromBoard === undefined)
+        throw new DrydockError(
+            "grades.origin-unknown",
+            `${path} holds a board's overrides, verdicts and marks, but a student could have written it.`,
+            "If you exported these hand-ins from the board yourself, add --from-board. If a student sent them, add --from-students.",
+        );
+    return {
+        ...submissions,
+        adjustments: undefined,
+        read: read.map(one => ({ ...one, classNumber: undefined })),
+        damaged: [...damaged, { path, why: "It was not applied, because only staff can override marks." }],
+    };
+}
 
 class Reader {
     readonly found: Pick<Submissions, "damaged" | "ignored"> & { read: Unassigned[] } = {

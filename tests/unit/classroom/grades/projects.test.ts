@@ -1,96 +1,32 @@
 /** `grades` on projects as students submit them. The machine is faked: the hidden item passes if the Dockerfile names a user. */
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
-import { zipSync } from "fflate";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { grades } from "../../../../src/cli/commands/grades";
-import type { Lesson } from "../../../../src/course/format/lesson";
 import { forLinux } from "../../../../src/course/project/submitted-files";
 import { decodeText, encodeText } from "../../../../src/shared/bytes/bytes";
-import { commit, git, projectCourse, projectSources, rightFiles, writeFiles } from "../../../class/project-course";
+import { commit, git, projectCourse, rightFiles, writeFiles } from "../../../class/project-course";
 import { temporaryFolder } from "../server/test-class";
 import { reuseOwnCourse } from "../../authoring/cached-course";
+import { tested } from "./fake-tests";
+import { asRoot, below, grade, serveGit, zip, type Files } from "./project-grading";
 
 reuseOwnCourse();
 
-const tested: string[][] = [];
 beforeEach(() => void tested.splice(0));
 
 vi.mock("../../../../src/image/store/current-image", () => ({ currentImage: async () => ({ manifest: {} }) }));
 vi.mock("../../../../src/cli/build/on-demand", () => ({ buildPack: undefined }));
-vi.mock("../../../../src/classroom/verify/test-project", () => ({
-    async testProject({ steps }: Lesson, files: Map<string, Uint8Array>) {
-        tested.push([...files.keys()].sort());
-        const dockerfile = decodeText(files.get("Dockerfile") ?? new Uint8Array());
-        if (dockerfile.includes("CRASH")) throw new Error("The VM did not start.");
-        const passes = (isHidden: boolean) => dockerfile.includes(isHidden ? "USER" : "FROM");
-        const items = steps.map(({ id, hiddenItem = false }) => [
-            id,
-            { status: passes(hiddenItem) ? "passed" : "failed" },
-        ]);
-        return { items: Object.fromEntries(items.filter(([id]) => id !== "report")), notes: [] };
-    },
-}));
+vi.mock("../../../../src/classroom/verify/test-project", () => import("./fake-tests"));
 
-type Files = Record<string, string | Uint8Array>;
-const asRoot = { ...rightFiles, Dockerfile: "FROM busybox\n" };
 const PATHS = Object.keys(rightFiles).sort();
 
-const below = (prefix: string, files: Files): Files =>
-    Object.fromEntries(Object.entries(files).map(([path, content]) => [prefix + path, content]));
-const zip = (files: Files): Uint8Array =>
-    zipSync(
-        Object.fromEntries(
-            Object.entries(files).map(([path, content]) => [
-                path,
-                typeof content === "string" ? encodeText(content) : content,
-            ]),
-        ),
-    );
 const messy = (files: Files): Uint8Array =>
     zip({
         ...below("my site/", { ...files, "node_modules/x/Dockerfile": "", ".DS_Store": "" }),
         "__MACOSX/my site/._Dockerfile": "",
     });
-
-async function grade(source: string, output = temporaryFolder(), ...flags: string[]) {
-    const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
-    const error = vi.spyOn(console, "error").mockImplementation(() => undefined);
-    try {
-        const course = writeFiles(temporaryFolder(), projectSources);
-        const status = await grades.run([
-            source,
-            "--course",
-            course,
-            "--lesson",
-            "work/site",
-            "--json",
-            "--output",
-            output,
-            ...flags,
-        ]);
-        const { students } = JSON.parse(log.mock.calls[0]![0]) as {
-            students: {
-                name: string;
-                total: number | null;
-                marks: { points: number; label: string }[];
-                problems: string[];
-                flags: string[];
-            }[];
-        };
-        return {
-            status,
-            students,
-            points: Object.fromEntries(students.map(({ name, marks }) => [name, marks[0]?.points])),
-        };
-    } finally {
-        log.mockRestore();
-        error.mockRestore();
-    }
-}
 
 const downloaded = (files: Files): string =>
     join(writeFiles(temporaryFolder(), { "download.zip": zip(files) }), "download.zip");
@@ -185,11 +121,15 @@ test("a second run tests only what changed, takes the marks from the sheet, and 
     await grade(source, output);
     const sheet = join(output, "marks.csv");
     const empty = readFileSync(sheet, "utf8");
-    writeFileSync(sheet, empty.replaceAll(",20,,,", ",20,21,,"));
+    writeFileSync(sheet, empty.replaceAll(",,20,,,", ",,20,21,,"));
     await expect(grade(source, output)).rejects.toThrow("must be a number from 0 to 20");
     // as a German spreadsheet saves it
-    writeFileSync(sheet, empty.replaceAll(",", ";").replaceAll(";20;;;", ";20;12,5;Too short;"));
+    writeFileSync(sheet, empty.replaceAll(",", ";").replaceAll(";;20;;;", ";;20;12,5;Too short;"));
     writeFiles(source, { "Ben Bo.zip": zip({ ...rightFiles, more: "" }) });
+    await expect(grade(source, output)).rejects.toThrow(
+        '(Ben Bo, Your report): "12,5" was typed for work that has since changed',
+    );
+    writeFileSync(sheet, readFileSync(sheet, "utf8").replace(";Ben Bo.zip;", ";Not counted;"));
     expect((await grade(source, output)).students.map(({ total }) => total)).toEqual([92.5, null]);
     expect(tested).toHaveLength(3);
     expect(readFileSync(sheet, "utf8")).toMatch(/Ben Bo.*Not counted.*Too short/);
@@ -204,7 +144,7 @@ test("the sheet may have a title, and a comment keeps its lines and quotation ma
     const sheet = join(output, "marks.csv");
     const filled = readFileSync(sheet, "utf8")
         .replace(/^.*Points/, header => `Table 1\r\n${header.slice(1).toUpperCase()}`)
-        .replaceAll(",20,,,", ',20,10,"""Small"" is no reason.\r\nSee ""Images""",');
+        .replaceAll(",,20,,,", ',,20,10,"""Small"" is no reason.\r\nSee ""Images""",');
     writeFileSync(sheet, filled);
     expect((await grade(source, output)).students.map(({ total }) => total)).toEqual([90, 70]);
     expect(readFileSync(sheet, "utf8")).toContain('"""Small"" is no reason.\nSee ""Images"""');
@@ -230,20 +170,7 @@ test("a list of git addresses is marked at the due date, and --work keeps each h
     await git(repository, ["init", "--initial-branch=main"]);
     const inTime = await commit(repository, asRoot, { GIT_COMMITTER_DATE: "2027-01-01T10:00:00Z" });
     await commit(repository, rightFiles, { GIT_COMMITTER_DATE: "2027-01-03T10:00:00Z" });
-    const server = createServer(socket => {
-        const daemon = spawn("git", [
-            "daemon",
-            "--inetd",
-            "--export-all",
-            "--log-destination=none",
-            join(repository, ".git"),
-        ]);
-        socket.on("error", () => daemon.kill()).pipe(daemon.stdin.on("error", () => socket.destroy()));
-        daemon.stdout.pipe(socket);
-    }).listen(0, "127.0.0.1");
-    onTestFinished(() => void server.close());
-    await once(server, "listening");
-    const host = `git://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const host = await serveGit(repository);
     const list = writeFiles(temporaryFolder(), {
         "list.txt": `Ada Aho ${host}${repository}/.git\r\nBen Bo ${host}/none\r\nCem ${repository}\r\n`,
     });
@@ -273,6 +200,8 @@ test.for([
     ["Timestamp,Name,Repository\n1/2/2027 9:00:01,Ada Aho,@1\n1/2/2027 9:30:00,Ada Aho,@2", ["Ada Aho"]],
     ["Group,Name,Repository\nMonday,Ada Aho,@1\nMonday,Ben Bo,@2", ["Ada Aho", "Ben Bo"]],
     ["Name,Team,Repository\nAda Aho,Red,@1\nBen Bo,Red,@1\nCem Can,Blue,@2", ["Blue", "Red"]],
+    ["Name,Team,Repository\nAda Aho,TBD,@1\nBen Bo,Red,@2\nCem Can,Red,@2", ["Ada Aho", "Red"]],
+    ["Section,Team,Repository\nA,1,@1\nB,1,@2\nB,2,@3", ["2", "A / 1", "B / 1"]],
 ] as const)("the list %j has a submission for each person or team", async ([text, names]) => {
     const server = createServer(socket => socket.destroy()).listen(0, "127.0.0.1");
     onTestFinished(() => void server.close());
@@ -280,6 +209,92 @@ test.for([
     const list = text.replaceAll("@", `git://127.0.0.1:${(server.address() as AddressInfo).port}/`);
     const { students } = await grade(join(writeFiles(temporaryFolder(), { "list.csv": list }), "list.csv"));
     expect(students.map(({ name }) => name)).toEqual(names);
+});
+
+test("a list's starter is nobody's work, and its column Commit says what is marked", async () => {
+    const repository = temporaryFolder();
+    await git(repository, ["init", "--initial-branch=main"]);
+    const first = await commit(repository, asRoot, { GIT_COMMITTER_DATE: "2027-01-01T10:00:00Z" });
+    const last = await commit(repository, rightFiles, { GIT_COMMITTER_DATE: "2027-01-03T10:00:00Z" });
+    const host = await serveGit(repository);
+    const commits = {
+        Ada: first.slice(0, 7),
+        Ben: "",
+        Cem: `https://example.org/x/commit/${last}`,
+        Dan: "1.2E+11",
+        Eve: "--all",
+    };
+    const rows = Object.entries(commits).map(([name, id]) => `${name},${host}/starter,${host}${repository}/.git,${id}`);
+    const list = join(temporaryFolder(), "list.csv");
+    writeFileSync(list, ["Name,Starter,Repository,Commit", ...rows, `Fay,${host}/starter,,`].join("\n"));
+    const output = temporaryFolder();
+    const { points, students, ignored } = await grade(list, output);
+    expect(points).toEqual({ Ada: 60, Ben: 80, Cem: 80, Dan: 0, Eve: 0 });
+    expect(students.map(({ marks }) => marks[0]!.commit)).toEqual([first, last, last, undefined, undefined]);
+    expect(ignored).toEqual([`Fay ${host}/starter`]);
+    for (const file of ["grades.csv", "report.html"]) {
+        const text = readFileSync(join(output, file), "utf8");
+        expect(text).toContain(`Commit ${first.slice(0, 12)} was marked. The repository has 1 later commit.`);
+        expect(text).toMatch(/has no commit \S+1\.2E\+11/);
+    }
+    // two days have begun
+    const late = await grade(list, output, "--due", "2027-01-02T00:00Z", "--late-percent", "10");
+    expect(late.points).toMatchObject({ Ada: 60, Ben: 60, Cem: 64 });
+    expect(readdirSync(output).sort()).toEqual(["grades.csv", "marks.csv", "report.html", "runs"]);
+
+    writeFileSync(list, `Ada,${host}/starter,${host}/own`);
+    await expect(grade(list)).rejects.toThrow("Row 1 of the list has two addresses");
+});
+
+test.for(["REPORT.md", "Dockerfile"])("zips beside a copy of the project's %s are a submission each", async copy => {
+    const source = writeFiles(temporaryFolder(), { ...LAYOUTS.zips, "Cem Can.zip": zip(asRoot), [copy]: "" });
+    const { points, ignored } = await grade(source);
+    expect([points, ignored]).toEqual([{ "Ada Aho": 80, "Ben Bo": 60, "Cem Can": 60 }, [copy]]);
+});
+
+test("zips among a project's files are its data", async () => {
+    const source = writeFiles(
+        temporaryFolder(),
+        below("Ada/", { ...rightFiles, "a.zip": zip({ a: "" }), "b.zip": "" }),
+    );
+    expect((await grade(source)).points).toEqual({ Ada: 80 });
+});
+
+test.for<[Files, string[]]>([
+    [{ "Dockerfile-0b9e6c1a-52f3-4d7e-8a10-3c5d7e9f1a2b": "" }, ["Dockerfile"]],
+    [{ "compose-1.override.yaml": "", ".env-2.env": "" }, [".env", "compose.override.yaml"]],
+    [{ "step-1.sh": "", "step-2.sh": "" }, ["step-1.sh", "step-2.sh"]],
+    [{ "step-1-1.sh": "", "step-2-1.sh": "" }, ["step-1.sh", "step-2.sh"]],
+    [{ "Dockerfile-1": "", "Dockerfile-2": "COPY step-1.sh /", "step-1.sh": "" }, ["Dockerfile", "step-1.sh"]],
+])("Canvas's names %j become the student's own", async ([files, names]) => {
+    const uploads = Object.entries(files).map(([name, text], at) => [`ahoada_11_${501 + at}_${name}`, text]);
+    await grade(writeFiles(temporaryFolder(), Object.fromEntries(uploads)));
+    expect(tested).toEqual([names]);
+});
+
+test("placeholders make no team, a group belongs to its section, and the ID is the roster's", async () => {
+    const groups = ["A,1", "A,1", "B,1", "A,TBD", "A,TBD", "B,0", "B,none", "B,Unassigned"];
+    const rows = groups.map((cells, at) => `${"ABCDEFGH"[at]!}x Roe,s${at}@example.org,100${at},${cells}`);
+    const roster = join(temporaryFolder(), "r.csv");
+    writeFileSync(roster, ["Name,Email,ID,Section,Group", ...rows].join("\n"));
+    const folders = (...names: string[]): string =>
+        writeFiles(
+            temporaryFolder(),
+            Object.assign({}, ...names.map(name => below(`${name}/`, name === "B 1" ? asRoot : rightFiles))),
+        );
+    const unclear = await grade(folders("1", "TBD", "0", "none", "Unassigned"), undefined, "--roster", roster);
+    expect(Object.keys(unclear.points)).toEqual(["0", "1", "none", "TBD", "Unassigned"]);
+    const output = temporaryFolder();
+    const { points } = await grade(folders("A-1", "B 1"), output, "--roster", roster);
+    expect(points).toEqual({ "Ax Roe": 80, "Bx Roe": 80, "Cx Roe": 60 });
+    expect(readFileSync(join(output, "grades.csv"), "utf8")).toMatch(/^Ax Roe,1000,[^]*^Dx Roe,1003,/m);
+});
+
+test("a project that has a file of overrides is marked without it, and says so", async () => {
+    const { students } = await grade(downloaded({ ...asRoot, "drydock-adjustments.json": "{}" }));
+    expect(students.map(({ marks, problems }) => [marks[0]!.points, problems.join()])).toEqual([
+        [60, expect.stringContaining("drydock-adjustments.json, which was not applied")],
+    ]);
 });
 
 test("scripts get their line ends and modes back, and data stays as it is", () => {

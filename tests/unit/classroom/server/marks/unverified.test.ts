@@ -37,7 +37,16 @@ async function exported(room: TestClass, ...flags: string[]): Promise<string[]> 
     const [row] = (await gradebookIn(room.instructor, { lessons: [FIRST] })).rows;
     const output = temporaryFolder();
     const zip = await exportHandIns(room.instructor, { lessons: [FIRST] });
-    await grades.run([zip, "--course", courseFolder(midtermFiles), "--output", output, "--no-verify", ...flags]);
+    await grades.run([
+        zip,
+        "--course",
+        courseFolder(midtermFiles),
+        "--output",
+        output,
+        "--no-verify",
+        "--from-board",
+        ...flags,
+    ]);
     const cells = readFileSync(joinPath(output, "grades.csv"), "utf8").split("\n")[1]!.split(",");
     return [`${row!["Total (5)"]} ${row!.Basis}`, `${cells[2]} ${cells[5]}`];
 }
