@@ -9,7 +9,7 @@ import type { LessonMark, StepMark } from "./mark";
 export interface Explanations {
     run: RubricRun | undefined;
     /** By step id. */
-    comments: Readonly<Record<string, readonly Comment[]>>;
+    comments: Readonly<Record<string, Comment[]>>;
     assessment: Assessment | undefined;
 }
 

@@ -153,6 +153,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             const { verdicts, received, due, overrides, decisions } = evidence;
             const accepted = [...evidence.accepted];
             const flags = namedFlags(db, evidence.flags);
+            const assessed = evidence.assessment && assessedWork(db, id, lesson);
             const arrivals = loadArrivals(db, { student: id, lesson: lesson.id });
             // Not the time of the export: unchanged work keeps its digest, so `--verify` does not replay it again.
             const at = Math.max(joinedAt, ...Object.values(received));
@@ -177,6 +178,8 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
                 counted: lesson.challenge ? countedPasses(db, { student: id, lesson: lesson.id }) : [],
                 arrivals,
                 assessment: evidence.assessment,
+                run: assessed?.run,
+                comments: assessed?.comments,
             };
             outlines.set(lesson.id, v.parse(outlineSchema, lesson));
             yield* ready.splice(0);

@@ -104,8 +104,8 @@
             <p class="form-note">
                 {#if replays(board)}Steps that failed verification earn no points. Lessons that are not challenges count
                     as students' browsers report them.{:else}
-                    Students' browsers report these results. <code>drydock grades</code> regrades the challenges in the hand-ins,
-                    and keeps your overrides and your choice for late steps.{/if}
+                    Students' browsers report these results. <code>drydock grades --from-board</code> regrades the challenges
+                    in the hand-ins, and keeps your overrides and your choice for late steps.{/if}
                 {#if board.results.some(({ held, lesson }) => held && lessons.includes(lesson))}
                     Possible copies, unmarked work and unverified challenges are held, and left out until you decide on
                     them.

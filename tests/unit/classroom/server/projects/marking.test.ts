@@ -1,8 +1,10 @@
+import { readFileSync } from "node:fs";
 import { join as joinPath } from "node:path";
 import { expect, test } from "vitest";
 import { feedbackText } from "../../../../../src/classroom/api/feedback";
 import { gradeClass } from "../../../../../src/classroom/grades/grades";
 import { pointsOf } from "../../../../../src/classroom/grades/marks";
+import { writeFeedback } from "../../../../../src/classroom/grades/report/feedback-files";
 import { readSubmissions } from "../../../../../src/classroom/grades/submissions/submissions";
 import { CLAIM } from "../../../../../src/classroom/lti/names";
 import { ESSAY, PROJECT, rightFiles, writeFiles } from "../../../../class/project-course";
@@ -85,6 +87,11 @@ It does not run as root: 0 of 20, failed
     );
     const { students } = gradeClass(exported, { find: () => undefined, lessons: [] });
     expect(students.map(({ marks }) => pointsOf([...marks.values()][0]!).points)).toEqual([60, 56]);
+    const written = temporaryFolder();
+    await writeFeedback(written, students);
+    expect(readFileSync(joinPath(written, "web-work-site/ben-b-b-example-org.txt"), "utf8")).toBe(
+        feedbackText((await ownWork(ben)).feedback!),
+    );
 });
 
 test("a mark by hand does not pass to a later submission", async () => {
