@@ -8,7 +8,7 @@ import { FakeGuestFiles } from "../../course/workspace/fake-guest-files";
 import { makeLesson, makeStep } from "../ui/fakes";
 
 test("files written under Try count, in the editor or the terminal, but not a setup's or deleted ones", async () => {
-    const prepare = { files: [{ path: "given.txt", content: "" }], run: [] };
+    const prepare = { files: [{ path: "given.txt", content: "" }], run: [], hidden: false };
     const { engine, workspace } = await openDraftLesson({
         ...makeLesson([makeStep("one")], { "start.txt": "" }),
         prepare,
