@@ -1,6 +1,6 @@
 /** What `class` prints when it has started. */
 import { renderUnicodeCompact } from "uqr";
-import type { RunningClass } from "../../../classroom/server/start";
+import type { ClassOptions, RunningClass } from "../../../classroom/server/start";
 import { boardLink, joinLink } from "../../../classroom/api/codes";
 import { wslAdvice } from "../../../shared/node/wsl";
 
@@ -18,7 +18,25 @@ function qrCode(text: string, colours: boolean): string[] {
 
 const isLocal = (address: string): boolean => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(address).hostname);
 
-export function announcement(running: Announced, data: string, colours: boolean): string {
+export function verificationNotes({
+    verifier,
+    countsUnverified,
+}: Pick<ClassOptions, "verifier" | "countsUnverified">): string[] {
+    if (countsUnverified)
+        return ["Challenges are not verified. Outside exams they count as students' browsers report them."];
+    if (verifier) return [];
+    return [
+        "This server cannot replay challenges, so their marks are held until you accept them on the board.",
+        "With --no-verify they count as students' browsers report them.",
+    ];
+}
+
+export function announcement(
+    running: Announced,
+    data: string,
+    colours: boolean,
+    notes: readonly string[] = [],
+): string {
     const { title, joinCode, students, roster } = running;
     const [address = running.url, ...others] = running.addresses;
     const joined = roster > 0 ? `${students} joined, ${roster} on the roster` : `${students} joined`;
@@ -39,6 +57,7 @@ export function announcement(running: Announced, data: string, colours: boolean)
             ? ["Other computers cannot reach this address. Check the network, and --host.", ...wslAdvice(address)]
             : []),
         ...(address.startsWith("http:") ? ["Plain http is not encrypted; --help says what that means."] : []),
+        ...notes,
         "Press Ctrl-C to stop.",
     ];
     return `\n${lines.map(line => line && `  ${line}`).join("\n")}\n`;

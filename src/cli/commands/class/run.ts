@@ -2,7 +2,7 @@
 import { startClass } from "../../../classroom/server/start";
 import { interrupted } from "../../../shared/node/interrupted";
 import type { ServerOptions } from "../../../hosting/server/server";
-import { announcement, instructorLink } from "./announcement";
+import { announcement, instructorLink, verificationNotes } from "./announcement";
 import type { ClassSettings } from "./options";
 import { withPrefetch } from "../../../hosting/prefetch/route";
 
@@ -11,23 +11,24 @@ export async function runClass(
     { listen, json, prefetch, ...settings }: ClassSettings,
     served: ServerOptions,
 ): Promise<void> {
-    const tell = (text: string): void => (settings.log ? settings.log("notice", { text }) : console.error(text));
     const running = await startClass({
         ...settings,
         server: { ...withPrefetch(served, prefetch), ...listen },
-        tell,
+        tell: text => (settings.log ? settings.log("notice", { text }) : console.error(text)),
     });
     const stopped = interrupted();
-    if (settings.countsUnverified)
-        tell("Challenges are not verified. Outside exams they count as students' browsers report them.");
-    else if (!settings.verifier)
-        tell(
-            "This server cannot replay challenges. Their marks are held until you accept them on the board; --no-verify counts them.",
-        );
     const { url, addresses, joinCode, id } = running;
     const { data } = settings;
     if (json) console.log(JSON.stringify({ url, addresses, joinCode, board: instructorLink(running), id, data }));
-    else console.log(announcement(running, data, process.stdout.isTTY && process.stdout.hasColors()));
+    else
+        console.log(
+            announcement(
+                running,
+                data,
+                process.stdout.isTTY && process.stdout.hasColors(),
+                verificationNotes(settings),
+            ),
+        );
     await stopped;
     await running.close();
 }

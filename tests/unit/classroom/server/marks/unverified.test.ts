@@ -8,6 +8,7 @@ import { verdictsByVersion } from "../../../../../src/classroom/server/data/verd
 import type { Verdicts } from "../../../../../src/classroom/grades/marking/verdicts";
 import { CLAIM } from "../../../../../src/classroom/lti/names";
 import { WAIT, type Verifier } from "../../../../../src/classroom/server/verification/queue";
+import { verificationNotes } from "../../../../../src/cli/commands/class/announcement";
 import { classSettings } from "../../../../../src/cli/commands/class/options";
 import { verifierFor } from "../../../../../src/cli/commands/class/verifier";
 import { grades } from "../../../../../src/cli/commands/grades";
@@ -149,6 +150,12 @@ test("a server that cannot replay holds a challenge, unless it has --no-verify",
     // as `grades --verify` reads it
     expect(await totals(counting, { countsUnverified: false })).toEqual(["1", ""]);
     expect(await totals(await counting.restart({ countsUnverified: false }))).toEqual(["", ""]);
+});
+
+test("the start says what becomes of challenges that the server does not replay", () => {
+    expect(verificationNotes({ verifier: finding({}) })).toEqual([]);
+    expect(verificationNotes({}).join(" ")).toMatch(/cannot replay.* held .*--no-verify/);
+    expect(verificationNotes({ countsUnverified: true }).join(" ")).toMatch(/not verified.* count as/);
 });
 
 test("an upgrade neither holds nor replays the passes that counted, until staff ask for it", async () => {
