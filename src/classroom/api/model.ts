@@ -285,8 +285,6 @@ export const staffSchema = v.object({
 export type StaffMember = v.InferOutput<typeof staffSchema>;
 
 export const verifyingSchema = v.object({
-    /** The server was started without `--verify`. */
-    examsOnly: v.exactOptional(v.literal(true)),
     /** This class's part of the server's queue, first to last. */
     queue: v.array(v.object({ student: studentId, lesson: lessonId, running: v.boolean() })),
     /** Estimated, until the last of these is done; null before the server's first replay. */

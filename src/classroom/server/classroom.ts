@@ -54,7 +54,6 @@ export interface ClassServer {
 }
 
 interface Verification {
-    covers(lesson: string): boolean;
     consider(room: Classroom, key: WorkKey): void;
     repeat(room: Classroom, key: WorkKey): void;
     onBoard(room: Classroom): Verifying | undefined;
@@ -112,11 +111,6 @@ export class Classroom {
 
     get isMain(): boolean {
         return this === this.classes.main;
-    }
-
-    /** Whether the server replays this lesson, if it is a challenge. */
-    verifies(lesson: string): boolean {
-        return this.classes.verification?.covers(lesson) ?? false;
     }
 
     log(event: string, fields?: LogFields): void {

@@ -99,11 +99,6 @@ export class VerificationQueue {
         return [...this.#entries.values()].find(({ failure }) => failure)?.failure?.why ?? null;
     }
 
-    /** Every challenge is replayed. */
-    covers(): boolean {
-        return true;
-    }
-
     follow(room: Classroom): Stop {
         this.#timer ??= setInterval(() => this.#advance(), TICK).unref();
         for (const { lesson, milliseconds } of replayTimes(room.db)) this.#times.set(lesson, milliseconds);
