@@ -42,7 +42,7 @@
     const acceptAll = (lesson: string) =>
         submission.run(() => view.client.call("board/accept-unverified", { lesson, accepted: true }));
     const heldLessons = $derived(
-        new Set(toReview.flatMap(({ lesson, words }) => (words === unverifiedWords.held ? lesson : []))),
+        board.lessons.filter(({ id }) => toReview.some(one => one.lesson === id && one.words === unverifiedWords.held)),
     );
 </script>
 
@@ -71,15 +71,14 @@
     {#if !replays(board)}
         <p class="form-note">This server replays nothing. Accept these marks, or override their steps.</p>
     {/if}
-    {#if view.isInstructor && view.lesson && heldLessons.has(view.lesson.id)}
-        {@const { id, title } = view.lesson}
+    {#each view.isInstructor ? heldLessons : [] as { id, title } (id)}
         <ConfirmButton
-            label="Accept all as reported"
-            warning="Every held pass in {title} then counts without a replay, even if it is forged."
+            label="Accept all in {title}"
+            warning="Every held pass in this challenge then counts without a replay, even if it is forged."
             confirm="Accept them"
             onconfirm={() => acceptAll(id)}
         />
-    {/if}
+    {/each}
     {#if view.isInstructor && view.lesson?.challenge && replays(board)}
         {@const { id } = view.lesson}
         <ConfirmButton
