@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { writeFeedback } from "../../classroom/grades/report/feedback-files";
 import { MarksSheet } from "../../classroom/grades/marks-sheet";
-import { MARKS_FILE, savedMarks } from "../../classroom/grades/marks-sheet/rows";
+import { MARKS_FILE, savedMarks, saveMarks } from "../../classroom/grades/marks-sheet/rows";
 import { withOrigin, type Submissions } from "../../classroom/grades/submissions/submissions";
 import { flagSimilar, projectsOf } from "../../classroom/verify/class-projects";
 import { mirrorFlags, mirrorHelp, mirrorSettings } from "../mirror";
@@ -168,7 +168,6 @@ async function markAll(
     if (options.stray && !verifies && projects.length === 0)
         throw usage("grades", `--${options.stray} has no effect with --no-verify`);
     await flagSimilar(projects);
-    const marksPath = join(output, FILES.marks);
     const readSheet = async () => new MarksSheet(await savedMarks(output));
     (await readSheet()).applyTo(graded.students);
     applyDecisions(graded, options);
@@ -213,7 +212,7 @@ async function markAll(
         await writeOutput(join(output, FILES.grades), gradesCsv(graded)),
         await writeOutput(join(output, FILES.report), reportHtml(graded, notes, Date.now())),
         ...(gradebook ? await writeGradebooks(output, FILES.gradebook, gradebook) : []),
-        ...(toMark ? [await writeOutput(marksPath, toMark)] : []),
+        ...(toMark ? [await saveMarks(output, toMark)] : []),
         ...((await writeFeedback(join(output, "feedback"), graded.students)) ? [join(output, "feedback")] : []),
         ...(options.work ? [join(output, "work")] : []),
     ];

@@ -1,7 +1,8 @@
 /** The rows of marks.csv as staff left them. The file is written anew after each run, so all that they typed must be read. */
-import { readdir, readFile } from "node:fs/promises";
+import { readdir, readFile, realpath, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { DrydockError } from "../../../shared/errors";
+import { asDrydockError, DrydockError } from "../../../shared/errors";
+import { plainText } from "../../../shared/text/plain-text";
 import { headingKey, isFilled, valueOf } from "../roster/cells";
 import type { Encoding } from "../roster/encoding";
 import { tidy } from "../roster/names";
@@ -65,9 +66,7 @@ export const placeOf = ({ number, cells }: SavedRow): string =>
 
 /** With its lines and quotation marks, but without the apostrophe that kept it from being a formula. */
 const textIn = (cell = ""): string =>
-    cell
-        .replace(/\r\n?/g, "\n")
-        .replace(/[^\P{Cc}\n\t]/gu, "")
+    plainText(cell.replace(/\r\n?/g, "\n"))
         .trim()
         .replace(/^'(?=[=+\-@＝＋－＠])/, "");
 
@@ -135,4 +134,23 @@ export async function savedMarks(folder: string): Promise<Uint8Array | undefined
             `${AS_UTF8} Then move ${other} out of that folder.`,
         );
     return names.includes(MARKS_FILE) ? readFile(join(folder, MARKS_FILE)) : undefined;
+}
+
+/** A full disk must not cost what staff have typed. Resolves to the path. Rejects with "output.cannot-write". */
+export async function saveMarks(folder: string, content: Uint8Array): Promise<string> {
+    const path = join(folder, MARKS_FILE);
+    const target = await realpath(path).catch(() => path);
+    try {
+        await writeFile(`${target}.new`, content);
+        await rename(`${target}.new`, target);
+    } catch (thrown) {
+        const advice = "Close it in your spreadsheet program, check the free disk space, and run the command again.";
+        throw asDrydockError(
+            thrown,
+            "output.cannot-write",
+            `${path} could not be replaced, and is as you left it.`,
+            advice,
+        );
+    }
+    return path;
 }

@@ -1,6 +1,6 @@
 /** marks.csv: every row is applied exactly, or the command stops and changes nothing. */
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { expect, test, vi } from "vitest";
@@ -81,7 +81,7 @@ test("it lists every item with what it earns, and a test's result can be overrid
 test("a comment without points marks nothing", async () => {
     const { type, totals, output } = await marked();
     type(REPORT, { Comment: "Too short." });
-    type("It builds", { Comment: "Tidy." });
+    type("It builds", { Comment: "\x1b[32mTidy\x1b[0m." });
     expect(await totals()).toEqual([null, null, null]);
     type(REPORT, { Points: "0" });
     expect(await totals()).toEqual([60, null, null]);
@@ -193,4 +193,13 @@ test("a row that names the student by their email address, as release 1.2 did, s
     const about = JSON.stringify([Student, "@web/work/site", "report", digestOfFiles(new Map(files))]);
     type(REPORT, { Student, Points: "10", Key: `k${createHash("sha256").update(about).digest("hex").slice(0, 16)}` });
     expect(await totals()).toEqual([70, null, null]);
+});
+
+test("a sheet that cannot be replaced stays as staff left it", async () => {
+    const { type, run, path } = await marked();
+    type(REPORT, { Points: "10" });
+    const before = readFileSync(path);
+    mkdirSync(`${path}.new`);
+    await expect(run()).rejects.toMatchObject({ code: "output.cannot-write" });
+    expect(readFileSync(path)).toEqual(before);
 });
