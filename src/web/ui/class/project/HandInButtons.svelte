@@ -2,7 +2,7 @@
     import { msg, sentences, type Message } from "../../../../shared/i18n/message";
     import { t, translate } from "../../../../shared/i18n/translate";
     import Problem from "../../forms/Problem.svelte";
-    import type { Outcome } from "./git/hand-in";
+    import type { Outcome } from "./hand-in";
     import type { HandInView } from "./hand-in-view.svelte";
     import { shortCommit, type Repository } from "./words";
 

@@ -5,7 +5,7 @@ import type { Translatable } from "../../../../shared/i18n/message";
 import type { LessonView } from "../../lesson/lesson-view.svelte";
 import type { Workbench } from "../../workbench.svelte";
 import type { ClassView } from "../class-view.svelte";
-import { handIn, update, type Outcome, type ProjectServer } from "./git/hand-in";
+import { handIn, update, type Outcome, type ProjectServer } from "./hand-in";
 import { inTerminal } from "./terminal-host.svelte";
 import { replaceQuestion, type Offer, type Repository } from "./words";
 

@@ -8,7 +8,7 @@ import { projectFiles } from "../../../../../src/authoring/lint/project-skeleton
 import type { ExecResult } from "../../../../../src/machine/agent/agent";
 import { laptopRemote } from "../../../../../src/shared/domain/class-git";
 import { translate } from "../../../../../src/shared/i18n/translate";
-import { handIn, update } from "../../../../../src/web/ui/class/project/git/hand-in";
+import { handIn, update } from "../../../../../src/web/ui/class/project/hand-in";
 import type { GitHost } from "../../../../../src/web/ui/class/project/git/workspace-git";
 import { ruleWords } from "../../../../../src/web/ui/class/project/words";
 import { commit, git, PROJECT, withPassword, writeFiles } from "../../../../class/project-course";

@@ -1,14 +1,14 @@
 /** What the buttons of a project's page do. They reject with a DrydockError that says what to do next, and can be repeated after it. */
-import type { OwnWork } from "../../../../../classroom/api/projects";
-import { STARTER_TAG } from "../../../../../shared/domain/class-git";
-import { DrydockError } from "../../../../../shared/errors";
-import { msg, type Message } from "../../../../../shared/i18n/message";
-import { somePaths } from "../../../editor/text";
-import { pushQuestion, replaceQuestion, type Offer, type Repository } from "../words";
-import { commitWorkspace } from "./commit";
-import { mergeUpstream, requireNoMarkers, requireNoRebase } from "./conflicts";
-import { connect, fetchOrigin, type Origin } from "./connect";
-import { UPSTREAM, WorkspaceGit, type GitHost } from "./workspace-git";
+import type { OwnWork } from "../../../../classroom/api/projects";
+import { STARTER_TAG } from "../../../../shared/domain/class-git";
+import { DrydockError } from "../../../../shared/errors";
+import { msg, type Message } from "../../../../shared/i18n/message";
+import { somePaths } from "../../editor/text";
+import { pushQuestion, replaceQuestion, type Offer, type Repository } from "./words";
+import { commitWorkspace } from "./git/commit";
+import { mergeUpstream, requireNoMarkers, requireNoRebase } from "./git/conflicts";
+import { connect, fetchOrigin, type Origin } from "./git/connect";
+import { UPSTREAM, WorkspaceGit, type GitHost } from "./git/workspace-git";
 
 /** For one project. */
 export interface ProjectServer {
