@@ -50,6 +50,8 @@ test("two students push and resolve a conflict, an assistant marks the report, a
         return page;
     }
 
+    lms.server.clock.now = Date.now();
+    const { client: instructor } = await lms.enter("Teacher", { [CLAIM.custom]: { drydock: `lesson:${PROJECT}` } });
     const teacher = await launch("Teacher");
     const [tab, bens] = [await launch("Ada"), await launch("Ben")];
     const ada = new Student(tab);
@@ -114,7 +116,6 @@ test("two students push and resolve a conflict, an assistant marks the report, a
     await step(
         "after the reload and the due date, she sees what a hand-in costs, and keeps the submission",
         async () => {
-            const { instructor } = lms.server;
             await instructor.call("board/project-settings", { lesson: PROJECT, latePercent: 10, isIndividual: false });
             await instructor.call("board/assign", { lesson: PROJECT, due: Date.now() });
             await press(tab, "Hand in");
