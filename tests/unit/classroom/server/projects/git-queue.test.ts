@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { join as joinPath } from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../../../src/classroom/api/limits";
 import { runGit } from "../../../../../src/classroom/git/run-git";
 import { commit, git, PROJECT, rightFiles } from "../../../../class/project-course";
@@ -43,6 +43,24 @@ test("a large push has the time of git's first request, however long the server 
     await push(folder, { data: randomBytes(2 << 20) });
     expect(room.clock.now).toBeGreaterThan(DUE);
     expect(await submitted(ada)).toMatchObject({ at: DUE - 1, daysLate: 0 });
+});
+
+test("git says that a push is waiting, and takes the keepalives", async () => {
+    const { room, folder } = await setUp();
+    const { repositories } = room.classes.main;
+    const receive = repositories.receive.bind(repositories);
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    vi.spyOn(repositories, "receive").mockImplementationOnce(async (...push) => {
+        const received = await receive(...push);
+        vi.advanceTimersByTime(60_000);
+        return received;
+    });
+    await commit(folder, rightFiles);
+    expect(await printed(folder)).toEqual([
+        expect.stringMatching("waiting its turn"),
+        expect.stringMatching("^Submitted"),
+    ]);
 });
 
 test("a listing gives its time to one upload that follows soon, and a probe buys no more", async () => {
