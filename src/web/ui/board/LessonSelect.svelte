@@ -1,5 +1,6 @@
 <script lang="ts">
     import type { BoardLesson } from "../../../classroom/api/model";
+    import { proposing } from "./proposing";
 
     interface Props {
         lessons: readonly BoardLesson[];
@@ -14,7 +15,7 @@
     const groups = $derived([...new Set(lessons.map(groupOf))]);
 </script>
 
-<select class="form-input" aria-label="Lesson" {value} onchange={event => onchange(event.currentTarget.value)}>
+<select class="form-input" aria-label="Lesson" {value} onchange={proposing(() => value, onchange)}>
     {#if none}<option value="">{none}</option>{/if}
     {#each groups as group (group)}
         <optgroup label={group}>

@@ -1,58 +1,54 @@
 <!-- Each member's total, adjustment and commits. A commit belongs to whoever pushed it first, since anyone can type an author's name. -->
 <script lang="ts">
-    import { untrack } from "svelte";
+    import { getAbortSignal } from "svelte";
     import type { Board } from "../../../../classroom/api/feed";
     import { LIMITS } from "../../../../classroom/api/limits";
     import type { MarkingRow, Submitted } from "../../../../classroom/api/projects";
     import { staffRemote } from "../../../../shared/domain/class-git";
+    import { textWithAdviceOf } from "../../../../shared/errors";
+    import type { Translatable } from "../../../../shared/i18n/message";
     import { english } from "../../../../shared/i18n/translate";
     import { dateWords } from "../../class/words";
     import { pointsWords } from "../../common/score-words";
     import Problem from "../../forms/Problem.svelte";
-    import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
+    import type { Draft } from "./draft";
+    import type { MarkingView } from "./marking-view.svelte";
+    import Pushes from "./Pushes.svelte";
+    import { saveAdjustment } from "./save-draft";
 
-    let {
-        board,
-        lesson,
-        students,
-        submitted,
-        adjustments,
-    }: {
-        board: Board;
-        lesson: string;
-        students: number[];
-        submitted: Submitted;
-        adjustments: MarkingRow["adjustments"];
-    } = $props();
+    let { board, marking, row }: { board: Board; marking: MarkingView; row: MarkingRow } = $props();
     const view = getBoardView();
-    const saving = new Submission();
-    const drafts = $state(
-        untrack(() =>
-            students.map(student => ({
-                points: null as number | null,
-                note: "",
-                ...adjustments.find(one => one.student === student),
-                student,
-            })),
-        ),
-    );
-    const others = $derived(submitted.pushes.filter(({ student }) => student === null || !students.includes(student)));
+    const { students } = $derived(row);
+    const lesson = $derived(marking.lesson.id);
+    let pushes = $state.raw<Submitted["pushes"]>([]);
+    let problem = $state.raw<Translatable>();
+    const others = $derived(pushes.filter(({ student }) => student === null || !students.includes(student)));
     const remote = $derived(
         staffRemote(new URL(".", location.href).href, board.settings.about.id, students[0]!, lesson),
     );
 
-    async function adjust({ student, points, note }: (typeof drafts)[number]): Promise<void> {
-        await view.client.call("board/adjust-member", {
-            student,
-            lesson,
-            adjustment: points ? { points, note } : null,
-        });
+    // each push and each change of the terms brings a new row
+    $effect(() => {
+        const signal = getAbortSignal();
+        view.client.call("board/submitted", { student: students[0]!, lesson }, signal).then(
+            submitted => ([pushes, problem] = [submitted.pushes, undefined]),
+            (thrown: unknown) => signal.aborted || (problem = textWithAdviceOf(thrown)),
+        );
+    });
+
+    function type(student: number, fields: Draft["adjustments"][number]): void {
+        marking.draft.adjustments[student] = { ...marking.draft.adjustments[student], ...fields };
+    }
+
+    function adjust(event: SubmitEvent, student: number): void {
+        event.preventDefault();
+        if (marking.draft.adjustments[student]) void marking.savePart(saving => saveAdjustment(saving, student));
     }
 </script>
 
-{#snippet commitList(pushes: Submitted["pushes"])}
-    {@const commits = pushes.flatMap(({ at, commits: own }) => own.map(commit => ({ ...commit, at })))}
+{#snippet commitList(listed: Submitted["pushes"])}
+    {@const commits = listed.flatMap(({ at, commits: own }) => own.map(commit => ({ ...commit, at })))}
     <details>
         <summary
             >{english("{count} {count, plural, one {commit} other {commits}}", { count: commits.length })} pushed</summary
@@ -69,33 +65,34 @@
 {/snippet}
 
 <div class="form">
-    {#each drafts as draft (draft.student)}
-        {@const result = board.results.find(one => one.student === draft.student && one.lesson === lesson)}
-        {@const name = view.students.get(draft.student)?.name}
+    {#each students as student (student)}
+        {@const stored = row.adjustments.find(one => one.student === student)}
+        {@const typed = marking.draft.adjustments[student]}
+        {@const result = board.results.find(one => one.student === student && one.lesson === lesson)}
+        {@const name = view.students.get(student)?.name}
         <section class="form" aria-label={name}>
             <h3>
                 <bdi>{name}</bdi>{result
                     ? `: ${pointsWords(result.earned, result.possible)}${result.held ? " so far" : ""}`
                     : ""}
             </h3>
-            {@render commitList(submitted.pushes.filter(({ student }) => student === draft.student))}
+            {@render commitList(pushes.filter(push => push.student === student))}
             {#if view.isInstructor}
-                <form class="form-row" onsubmit={saving.submit(() => adjust(draft))}>
+                <form class="form-row" onsubmit={event => adjust(event, student)}>
                     <input
                         class="form-input points"
-                        type="number"
-                        step="0.01"
                         aria-label="Points to add or deduct"
                         placeholder="± points"
-                        bind:value={draft.points}
+                        bind:value={
+                            () => typed?.points ?? String(stored?.points ?? ""), points => type(student, { points })
+                        }
                     />
                     <input
                         class="form-input reason"
                         aria-label="Reason, for the student"
                         placeholder="Reason, for the student"
-                        required={!!draft.points}
                         maxlength={LIMITS.note}
-                        bind:value={draft.note}
+                        bind:value={() => typed?.note ?? stored?.note ?? "", note => type(student, { note })}
                     />
                     <button class="button">Adjust</button>
                 </form>
@@ -106,7 +103,8 @@
             <h3>Others</h3>
             {@render commitList(others)}
         </section>{/if}
-    <Problem text={saving.problem} />
+    <Pushes {marking} {row} {pushes} />
+    <Problem text={problem} />
     <p class="form-note typed">
         To clone it, give the secret in your board's link as the password: <code>{remote}</code>
     </p>

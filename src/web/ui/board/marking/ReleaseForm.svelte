@@ -1,82 +1,148 @@
-<!-- What an instructor decides for the whole lesson. -->
+<!-- Releasing marks, for one team or for all, and a project's settings. -->
 <script lang="ts">
-    import { untrack } from "svelte";
-    import { english } from "../../../../shared/i18n/translate";
-    import type { BoardLesson } from "../../../../classroom/api/model";
     import type { ProjectSettings } from "../../../../classroom/api/projects";
+    import type { ResponseOf } from "../../../../classroom/api/routes";
+    import { english } from "../../../../shared/i18n/translate";
+    import { dateWords } from "../../class/words";
     import { getBoardView } from "../board-view.svelte";
     import ConfirmButton from "../ConfirmButton.svelte";
     import type { MarkingView } from "./marking-view.svelte";
+    import { saveSettings } from "./save-draft";
 
-    let { lesson, marking, settings }: { lesson: BoardLesson; marking: MarkingView; settings: ProjectSettings } =
+    /** `name`: of the open submission. */
+    let { marking, name, settings }: { marking: MarkingView; name: string | undefined; settings: ProjectSettings } =
         $props();
     const view = getBoardView();
-    const draft = $state(untrack(() => ({ ...settings })));
+    const { lesson, row, draft } = $derived(marking);
     let outcome = $state("");
 
-    const act = (work: () => Promise<string>): Promise<boolean> => marking.run(async () => (outcome = await work()));
+    const releasing = $derived(
+        lesson.project
+            ? "They get their points, comments and the results of hidden tests, and the LMS gets the marks. They can no longer submit."
+            : "They get their points and comments, and the LMS gets the marks.",
+    );
+    const withdrawing = $derived(
+        `The page hides their points and feedback again, but they may have read or downloaded them, and the LMS keeps the marks that it has. Submissions and marks by hand stay.${lesson.project ? " The present due date and late percentage apply again. Whoever has seen their results still cannot submit, unless you reopen their work with an extension." : ""}`,
+    );
 
-    const release = (released: boolean): Promise<boolean> =>
-        act(async () => {
-            const counts = await view.client.call("board/release", { lesson: lesson.id, released });
-            if (!released) return "The release is withdrawn. The LMS keeps the marks that it has.";
-            const rest =
-                counts.waiting > 0
-                    ? ` Release again for the other ${counts.waiting}: their marks are held, or their extensions are running.`
-                    : "";
-            return `Released to ${english("{count} {count, plural, one {student} other {students}}", { count: counts.released })}.${rest}`;
-        });
+    function releaseWords({ released, waiting, notDue }: ResponseOf<"board/release">): string {
+        const students = (count: number): string =>
+            english("{count} {count, plural, one {student} other {students}}", { count });
+        return [
+            `Released to ${students(released)}.`,
+            waiting > notDue &&
+                `Held for ${students(waiting - notDue)}: an item is not tested or marked, or a possible copy is not decided.`,
+            notDue > 0 && `Not yet due for ${students(notDue)}.`,
+            waiting > 0 && "Release again for them later.",
+        ]
+            .filter(Boolean)
+            .join(" ");
+    }
 
-    function save(event: SubmitEvent): void {
-        event.preventDefault();
-        void act(() =>
-            view.client.call("board/project-settings", { lesson: lesson.id, ...draft }).then(() => "Saved."),
+    /** For all, without `students`. What is typed may belong in the release, so it is settled first. */
+    function release(released: boolean, students?: number[]): void {
+        const request = { lesson: lesson.id, released, students };
+        outcome = "";
+        marking.leave(
+            () =>
+                void marking.run(async () => {
+                    const counts = await view.client.call("board/release", request);
+                    outcome = released
+                        ? releaseWords(counts)
+                        : "The release is withdrawn. The LMS keeps the marks that it has.";
+                }),
         );
     }
 
-    const runAgain = (): Promise<boolean> =>
-        act(() => view.client.call("board/verify-again", { lesson: lesson.id }).then(() => "The tests are queued."));
+    async function save(event: SubmitEvent): Promise<void> {
+        event.preventDefault();
+        outcome = (await marking.savePart(saveSettings)) ? "Saved." : "";
+    }
+
+    async function runAgain(): Promise<void> {
+        if (await marking.run(() => view.client.call("board/verify-again", { lesson: lesson.id })))
+            outcome = "The tests are queued.";
+    }
 </script>
 
 <section class="form" aria-label="Release and settings">
+    {#if row}
+        <!-- an open question must not pass to the next submission -->
+        {#key `${row.students[0]} ${row.isReleased}`}
+            <div class="form-row">
+                <span
+                    ><bdi>{name}</bdi>: {row.isReleased
+                        ? "released"
+                        : row.due !== null && row.due >= view.now
+                          ? `not due until ${dateWords(row.due)}`
+                          : "not released"}</span
+                >
+                {#if row.isReleased}
+                    <ConfirmButton
+                        label="Withdraw this one"
+                        warning={withdrawing}
+                        confirm="Withdraw this mark"
+                        onconfirm={() => release(false, row.students)}
+                    />
+                {:else}
+                    <ConfirmButton
+                        label="Release this one"
+                        warning={releasing}
+                        confirm="Release this mark"
+                        onconfirm={() => release(true, row.students)}
+                    />
+                {/if}
+            </div>
+        {/key}
+    {/if}
     <div class="form-row">
+        <span
+            >All submissions: {marking.rows.filter(({ isReleased }) => isReleased).length} of {marking.rows.length} released</span
+        >
         <ConfirmButton
             label="Release"
-            warning="Each student whose work is fully marked gets their points, comments and the results of hidden tests, and so does the LMS. Their submission can no longer change."
+            warning="This is for all students whose work is due and fully marked. {releasing}"
             confirm="Release the marks"
             onconfirm={() => release(true)}
         />
-        {#if marking.rows.some(({ isReleased }) => isReleased)}<button class="button" onclick={() => release(false)}
-                >Withdraw the release</button
-            >{/if}
-        {#if lesson.project && view.board?.settings.verifying}
-            {#if marking.rows.some(({ isReleased }) => isReleased)}<ConfirmButton
-                    label="Run the tests now"
-                    warning="This includes the released marks. If a result changes, so does the mark that the students and the LMS have."
-                    confirm="Test every submission again"
-                    onconfirm={runAgain}
-                />
-            {:else}<button class="button" onclick={runAgain}>Run the tests now</button>{/if}
+        {#if marking.rows.some(({ isReleased }) => isReleased)}
+            <ConfirmButton
+                label="Withdraw the release"
+                warning="This is for all students. {withdrawing}"
+                confirm="Withdraw all marks"
+                onconfirm={() => release(false)}
+            />
         {/if}
+        {#if lesson.project && view.board?.settings.verifying}<button class="button" onclick={runAgain}
+                >Run the tests now</button
+            >{/if}
     </div>
+    <p role="status">{outcome}</p>
     {#if lesson.project}
         <form class="form-row" onsubmit={save}>
             <label class="form-choice"
                 >Each late day costs <input
                     class="form-input"
-                    type="number"
-                    min="0"
-                    max="100"
-                    step="0.01"
-                    required
-                    bind:value={draft.latePercent}
+                    inputmode="decimal"
+                    bind:value={
+                        () => draft.settings.latePercent ?? String(settings.latePercent),
+                        text => (draft.settings.latePercent = text)
+                    }
                 /> %</label
             >
-            <label class="form-choice"><input type="checkbox" bind:checked={draft.isIndividual} />Without teams</label>
+            <label class="form-choice"
+                ><input
+                    type="checkbox"
+                    bind:checked={
+                        () => draft.settings.isIndividual ?? settings.isIndividual,
+                        checked => (draft.settings.isIndividual = checked)
+                    }
+                />Without teams</label
+            >
             <button class="button">Save the settings</button>
+            <span class="form-note">Released marks keep their late percentage.</span>
         </form>
     {/if}
-    <p role="status">{outcome}</p>
 </section>
 
 <style>
@@ -88,7 +154,7 @@
     .form-choice {
         align-items: center;
     }
-    [type="number"] {
+    [inputmode] {
         width: 5.5em;
     }
 </style>

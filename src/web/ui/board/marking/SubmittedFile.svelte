@@ -1,10 +1,11 @@
 <!-- One submitted file: a report rendered, or any text by its lines, which take comments. -->
 <script lang="ts">
-    import { untrack } from "svelte";
+    import { tick, untrack } from "svelte";
     import { LIMITS } from "../../../../classroom/api/limits";
     import { asText } from "../../../../course/format/file-tree";
     import type { Bytes } from "../../../../shared/bytes/bytes";
     import { saveBlob } from "../../common/save-file";
+    import { isSameLine } from "./draft";
     import type { MarkingView } from "./marking-view.svelte";
     import { reportHtml } from "./report-html";
 
@@ -23,13 +24,23 @@
     const loading = untrack(() => read(path));
     const isMarkdown = $derived(/\.(md|markdown)$/i.test(path));
     const comments = $derived(marking.row?.mark?.comments.filter(({ at }) => at?.path === path) ?? []);
-    let showsSource = $state(false);
-    let line = $state<number>();
-    let draft = $state("");
+    const draftAt = (line: number) => marking.draft.lines.find(one => isSameLine(one, { path, line }));
+    let showsSource = $state(untrack(() => marking.draft.lines.some(one => one.path === path)));
 
-    async function comment(event: SubmitEvent): Promise<void> {
+    /** A field with text in it stays open. */
+    async function toggle(line: number, button: HTMLElement): Promise<void> {
+        const open = draftAt(line);
+        if (!open) marking.draft.lines.push({ path, line, text: "" });
+        else if (!open.text) marking.draft.lines = marking.draft.lines.filter(one => one !== open);
+        await tick();
+        button.parentElement?.querySelector("input")?.focus();
+    }
+
+    function save(event: SubmitEvent & { currentTarget: HTMLElement }): void {
         event.preventDefault();
-        if (await marking.comment(draft, null, { path, line: line! })) [line, draft] = [undefined, ""];
+        // saving removes the field, and the focus would go with it
+        event.currentTarget.closest("li")!.querySelector("button")!.focus();
+        void marking.saveMark();
     }
 </script>
 
@@ -47,25 +58,25 @@
     {:else}
         <ol>
             {#each lines.slice(0, MOST.lines) as content, index (index)}
+                {@const draft = draftAt(index + 1)}
                 <li>
                     <button
                         aria-label="Comment on line {index + 1}"
-                        onclick={() => (line = line === index + 1 ? undefined : index + 1)}>{index + 1}</button
+                        onclick={event => toggle(index + 1, event.currentTarget)}>{index + 1}</button
                     >
                     <code>{content}</code>
                     {#each comments.filter(({ at }) => at?.line === index + 1) as one, place (place)}<p class="typed">
                             {one.text}
                         </p>{/each}
-                    {#if line === index + 1}
-                        <form onsubmit={comment}>
+                    {#if draft}
+                        <form onsubmit={save}>
                             <input
                                 class="form-input"
-                                aria-label="Your comment on line {line}"
+                                aria-label="Your comment on line {draft.line}"
                                 placeholder="Comment, then Enter"
                                 required
                                 maxlength={LIMITS.note}
-                                bind:value={draft}
-                                {@attach (field: HTMLElement) => field.focus()}
+                                bind:value={draft.text}
                             />
                         </form>
                     {/if}

@@ -4,12 +4,12 @@
     import type { Board } from "../../../../classroom/api/feed";
     import type { MarkingRow } from "../../../../classroom/api/projects";
     import { fromBase64, type Bytes } from "../../../../shared/bytes/bytes";
-    import { english } from "../../../../shared/i18n/translate";
     import { dateWords } from "../../class/words";
     import { size } from "../../common/format";
     import Tabs from "../../forms/Tabs.svelte";
     import { getBoardView } from "../board-view.svelte";
     import { nameRemover } from "../model/anonymous";
+    import { daysLateWords } from "../model/words";
     import type { MarkingView } from "./marking-view.svelte";
     import Members from "./Members.svelte";
     import SubmittedFile from "./SubmittedFile.svelte";
@@ -21,7 +21,7 @@
         hidesNames,
     }: { board: Board; marking: MarkingView; row: MarkingRow; hidesNames: boolean } = $props();
     const { client } = getBoardView();
-    const work = untrack(() => ({ student: row.students[0]!, lesson: marking.lesson }));
+    const work = untrack(() => ({ student: row.students[0]!, lesson: marking.lesson.id }));
     const loading = client.call("board/submitted", work);
     const shown = $derived(hidesNames ? nameRemover(untrack(() => board)) : (text: string): string => text);
     const tabs = [
@@ -49,8 +49,9 @@
         {@const { commit, at, daysLate } = row.submission}
         <p class="form-note">
             <code>{commit.slice(0, 7)}</code>, pushed {dateWords(at)}{daysLate > 0
-                ? `, ${english("{count} {count, plural, one {day} other {days}}", { count: daysLate })} late`
-                : ""}
+                ? `, ${daysLateWords(daysLate)}`
+                : ""}.
+            {#if row.hasLaterPush}<b>There are later pushes, which do not count.</b> See Members and commits.{/if}
         </p>
     {/if}
     {#await loading}<p role="status">Loading…</p>
@@ -77,13 +78,7 @@
         {/snippet}
         {#if row.submission && !hidesNames}
             <Tabs label="Parts of the submission" {tabs} bind:chosen={tab}>
-                {#if tab === "files"}{@render files()}{:else}<Members
-                        {board}
-                        lesson={work.lesson}
-                        students={row.students}
-                        adjustments={row.adjustments}
-                        {submitted}
-                    />{/if}
+                {#if tab === "files"}{@render files()}{:else}<Members {board} {marking} {row} />{/if}
             </Tabs>
         {:else}{@render files()}{/if}
     {:catch error}<p role="alert">{error.message} {error.advice}</p>{/await}

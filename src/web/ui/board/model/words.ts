@@ -1,4 +1,5 @@
 import { isPlayground } from "../../../../course/format/lesson-address";
+import { english } from "../../../../shared/i18n/translate";
 import type { Board } from "../../../../classroom/api/feed";
 import type { Lateness, StepResult } from "../../../../classroom/api/model";
 
@@ -39,3 +40,6 @@ export const copyWords: Record<NonNullable<StepResult["copy"]>, { short: string;
     refused: { short: "refused", long: "refused as a copy" },
     "other-variant": { short: "other variant", long: "done in another variant of the exam" },
 };
+
+export const daysLateWords = (count: number): string =>
+    english("{count} {count, plural, one {day} other {days}} late", { count });
