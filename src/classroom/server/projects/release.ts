@@ -37,6 +37,14 @@ function readiness(room: Classroom, lesson: CatalogLesson, team: Team): "ready" 
     return isHeld ? "held" : "ready";
 }
 
+/** First members of teams whose results are about to be replaced. A release would discard the new ones. */
+function awaitingTests(room: Classroom, { id }: CatalogLesson): Set<number> {
+    const verifying = room.classes.verification?.onBoard(room);
+    // tests that cannot start would hold the marks for good
+    const queue = verifying?.problem === null ? verifying.queue : [];
+    return new Set(queue.flatMap(({ student, lesson }) => (lesson === id ? student : [])));
+}
+
 export function releaseMarks(
     room: Classroom,
     lesson: CatalogLesson,
@@ -46,10 +54,11 @@ export function releaseMarks(
     const { db } = room;
     const named = (students ?? studentsIn(db, lesson.id)).filter(one => studentById(db, one));
     const teams = new Map(named.map(student => teamIn(db, student, lesson)).map(team => [team.members[0], team]));
+    const retested = awaitingTests(room, lesson);
     const counts = { released: 0, waiting: 0, notDue: 0 };
     for (const team of teams.values()) {
         const state = readiness(room, lesson, team);
-        if (!released || state === "ready") setReleased(room, team, released, staff);
+        if (!released || (state === "ready" && !retested.has(team.members[0]!))) setReleased(room, team, released, staff);
         const size = team.members.length;
         if (isTeamReleased(db, team)) counts.released += size;
         else if (state !== "empty") {

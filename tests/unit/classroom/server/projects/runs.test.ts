@@ -65,16 +65,17 @@ test("a restart with a mirror or corrected tests reruns the unreleased marks, an
     expect(await points()).toEqual([60, 60]);
 });
 
-test("a run that ends after the release is discarded, and one that staff cause by choosing a submission counts", async () => {
+test("a release waits for a run that is under way, and one that staff cause by choosing a submission counts", async () => {
     const { ada, cem, earlier, restart, points } = await halfReleased();
     const release = () => room.instructor.call("board/release", { lesson, released: true, students: [cem] });
     const room: TestClass = await restart(under({ ...FIRST, tests: "corrected" }, release));
     await room.instructor.call("board/verify-again", { lesson, student: cem });
     await drain(room);
-    expect(await points()).toEqual([100, 100]);
+    expect(await points()).toEqual([100, 60]);
+    expect(await release()).toMatchObject({ released: 1, waiting: 0 });
     await room.instructor.call("board/choose-submission", { lesson, student: ada, commit: earlier });
     await drain(room);
-    expect(await points()).toEqual([40, 100]);
+    expect(await points()).toEqual([40, 60]);
 });
 
 test("a revised project is tested again once it is accepted, released marks too", async () => {
