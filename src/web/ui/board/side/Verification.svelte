@@ -72,8 +72,9 @@
         <p class="form-note">This server replays nothing. Accept these marks, or override their steps.</p>
     {/if}
     {#each view.isInstructor ? heldLessons : [] as { id, title } (id)}
+        <p class="form-note">Held in <bdi>{title}</bdi>:</p>
         <ConfirmButton
-            label="Accept all in {title}"
+            label="Accept all as reported"
             warning="Every held pass in this challenge then counts without a replay, even if it is forged."
             confirm="Accept them"
             onconfirm={() => acceptAll(id)}
