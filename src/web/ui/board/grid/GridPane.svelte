@@ -68,7 +68,7 @@
             <li><StatusMark status="passed" isUnverified /> passed, not verified</li>
             <li><StatusMark status="working" /> working</li>
             <li><StatusMark status="stuck" /> stuck: {STUCK_AFTER} or more failed checks</li>
-            <li><StatusMark status="failed" /> failed verification, or refused</li>
+            <li><StatusMark status="failed" /> failed a test or verification, marked 0, or refused</li>
             <li><StatusMark status="held" /> held: possible copy, or not marked</li>
             <li><b>2×</b> failed checks</li>
             <li><b>?2</b> help used</li>

@@ -75,7 +75,7 @@
     }
 </script>
 
-<svelte:window {onkeydown} onbeforeunload={event => marking.isUnsettled && event.preventDefault()} />
+<svelte:window {onkeydown} onbeforeunload={(event: Event) => marking.isUnsettled && event.preventDefault()} />
 
 <Modal title="Marking" wide onclose={close}>
     <div class="form" class:anonymous={hidesNames} bind:this={content}>

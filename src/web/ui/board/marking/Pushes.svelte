@@ -13,10 +13,11 @@
 
     function choose(commit: string): void {
         const request = { student: row.students[0]!, lesson: marking.lesson.id, commit };
-        marking.leave(async () => {
+        async function submit(): Promise<void> {
             // opened anew, since staff know of this change
             if (await marking.run(() => view.client.call("board/choose-submission", request))) marking.openRow(row);
-        });
+        }
+        marking.leave(() => void submit());
     }
 </script>
 
