@@ -20,7 +20,9 @@ export interface LocalWork {
     setProgress(progress: StoredProgress): Promise<void>;
     /** By path; a damaged file has no content. undefined: no workspace is stored, or it cannot be read. */
     files(): Promise<ReadonlyMap<string, Uint8Array | undefined> | undefined>;
-    /** undefined deletes the file. */
+    /** The files that only the machine has, since they are too large to store. */
+    unstored(): string[];
+    /** undefined deletes the file. An empty folder of that name gives way. */
     setFile(path: string, bytes: Uint8Array | undefined): Promise<void>;
     entries(): Promise<TranscriptEntry[]>;
     addEntries(entries: readonly TranscriptEntry[]): Promise<void>;
@@ -35,7 +37,7 @@ export interface Stores extends Pick<Storage, "progress" | "workspace" | "lesson
 
 export interface OpenWork {
     readonly engine: Pick<Engine, "state" | "subscribe" | "memory" | "recall" | "idle">;
-    readonly workspace: Pick<Workspace, "contents" | "notices" | "changes" | "write" | "remove">;
+    readonly workspace: Pick<Workspace, "contents" | "files" | "list" | "notices" | "changes" | "write" | "remove">;
     readonly transcript: Pick<Transcript, "entries" | "commands">;
 }
 
@@ -52,6 +54,7 @@ export function storedWork(lesson: string, { progress, workspace, transcripts, r
             await progress.save(next);
         },
         files: () => workspace.load(lesson),
+        unstored: () => [],
         setFile: (path, bytes) => (bytes ? workspace.put(lesson, path, bytes) : workspace.remove(lesson, path)),
         entries: () => new Transcript(lesson, transcripts).entries(),
         recordings: () => recordings.load(lesson),
@@ -61,6 +64,13 @@ export function storedWork(lesson: string, { progress, workspace, transcripts, r
                 .addAll(lesson, entries)
                 .catch((thrown: unknown) => console.warn("The browser does not store the transcript.", thrown)),
     };
+}
+
+/** Only the listing has links. */
+async function isEmptyFolder(workspace: OpenWork["workspace"], path: string): Promise<boolean> {
+    if (!workspace.files.state.some(one => one.path === path && one.kind === "folder")) return false;
+    const { entries } = await workspace.list();
+    return entries.every(one => one.kind === "folder" || !one.path.startsWith(`${path}/`));
 }
 
 /** `seed`: the origin of the passes that have none yet. */
@@ -78,7 +88,11 @@ export function openWork({ engine, workspace, transcript }: OpenWork, stores: St
             workspace.notices.state.some(({ code }) => code === "workspace.unreadable")
                 ? undefined
                 : workspace.contents(),
-        setFile: (path, bytes) => (bytes ? workspace.write(path, bytes) : workspace.remove(path)),
+        unstored: () => workspace.files.state.flatMap(({ path, kind, kept }) => (kind === "file" && !kept ? path : [])),
+        async setFile(path, bytes) {
+            if (!bytes || (await isEmptyFolder(workspace, path))) await workspace.remove(path);
+            if (bytes) await workspace.write(path, bytes);
+        },
         entries: () => transcript.entries(),
     };
 }

@@ -4,6 +4,7 @@ import { LIMITS } from "../limits";
 import { mergeProgress } from "../../../course/runner/progress/merge-progress";
 import { conflictPath, type FileEntry, type SavedFile, type SavedProgress } from "../work";
 import type { TranscriptEntry } from "../../../course/runner/transcript";
+import { foldersAbove } from "../../../course/workspace/saved-files";
 import { entryKey, fileDigest, progressDigest } from "./digests";
 import type { Exchange } from "./exchange";
 import type { Agreed } from "./ledger";
@@ -11,7 +12,10 @@ import type { Agreed } from "./ledger";
 export interface PullOptions {
     /** The files that the lesson starts with. One that is still the same is nobody's work, and gives way. */
     start?: ReadonlyMap<string, Uint8Array> | undefined;
-    /** Both sides have changed `path`. This browser's version keeps the name, and the other is now at `copy`. */
+    /**
+     * Both sides have changed `path`, or one has a file where the other has a folder. This browser's version keeps the
+     * name, and the other is now at `copy`.
+     */
     onConflict?: ((path: string, copy: string) => void) | undefined;
 }
 
@@ -86,6 +90,18 @@ async function pullFiles(exchange: Exchange, remote: readonly FileEntry[], optio
     }
 }
 
+/** The files that keep one from being at `path`: one in place of a folder above it, or those in a folder of its name. */
+function inTheWay(path: string, files: readonly string[]): string[] {
+    const above = foldersAbove(path);
+    return files.filter(one => above.includes(one) || one.startsWith(`${path}/`));
+}
+
+/** Numbers `name`, which is `path` or a folder above it, so that the files of one folder stay together. */
+function copyPath(path: string, name: string, files: readonly string[]): string {
+    const rest = path.slice(name.length);
+    return conflictPath(name, one => files.includes(one + rest) || inTheWay(one + rest, files).length > 0) + rest;
+}
+
 async function takeFiles(
     { ledger, work }: Exchange,
     loaded: readonly SavedFile[],
@@ -95,6 +111,14 @@ async function takeFiles(
     const agreed = await ledger.read(work.lesson);
     const files = new Map(await work.files());
     const digestOf = (bytes: Uint8Array | undefined) => bytes && fileDigest(bytes);
+    const here = () => [...files.keys(), ...work.unstored()];
+    const isStartFile = (path: string) =>
+        !agreed.files.has(path) && start?.has(path) && digestOf(files.get(path)) === digestOf(start.get(path));
+    async function setFile(path: string, bytes: Uint8Array | undefined): Promise<void> {
+        await work.setFile(path, bytes);
+        if (bytes) files.set(path, bytes);
+        else files.delete(path);
+    }
     const taken: Agreed["files"] = new Map();
     for (const { path, content, revision } of loaded) {
         const bytes = fromBase64(content);
@@ -102,11 +126,14 @@ async function takeFiles(
         const cameFromHere = theirs === base || agreed.unconfirmed.get(path)?.includes(theirs);
         const original = digestOf(start?.get(path));
         if (theirs !== ours && !cameFromHere) {
-            if (ours === undefined || ours === (base ?? original)) await work.setFile(path, bytes);
-            else if (theirs !== original) {
-                const copy = conflictPath(path, one => files.has(one) || onServer.has(one));
-                await work.setFile(copy, bytes);
-                files.set(copy, bytes);
+            const obstacles = inTheWay(path, here());
+            if ((ours === undefined || ours === (base ?? original)) && obstacles.every(isStartFile)) {
+                for (const obstacle of obstacles) await setFile(obstacle, undefined);
+                await setFile(path, bytes);
+            } else if (theirs !== original) {
+                const name = obstacles.find(one => path.startsWith(`${one}/`)) ?? path;
+                const copy = copyPath(path, name, [...here(), ...onServer]);
+                await setFile(copy, bytes);
                 onConflict?.(path, copy);
             }
         }

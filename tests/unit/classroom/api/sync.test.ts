@@ -201,6 +201,46 @@ describe("on another computer", () => {
         expect([there.files(), there.passed(), home.conflicts]).toEqual([both, ["port", "stop"], []]);
     });
 
+    const [file, folder] = [{ app: "file" }, { "app/main.py": "main", "app/lib/db.py": "db" }];
+    const writeAll = async ({ workspace }: Awaited<ReturnType<Computer["open"]>>, files: Record<string, string>) => {
+        for (const [path, text] of Object.entries(files)) await workspace.write(path, text);
+    };
+
+    test.each([
+        ["file", file, folder, { "app.conflict-1/main.py": "main", "app.conflict-1/lib/db.py": "db" }],
+        ["folder", folder, file, { "app.conflict-1": "file" }],
+    ])("a %s here and the other kind there, under one name, are both kept", async (_kind, ours, theirs, copies) => {
+        const { lab, home, savedFiles } = await setUp();
+        const here = await lab.open();
+        await lab.settle();
+        const there = await home.open(60_000);
+        lab.network = "down";
+        await writeAll(here, ours);
+        await writeAll(there, theirs);
+        await home.settle();
+        lab.network = "up";
+        for (const computer of [lab, home]) {
+            computer.sync.refresh();
+            await computer.settle();
+        }
+        const both = { "app.py": "start", ...ours, ...copies };
+        expect([here.files(), there.files(), await savedFiles()]).toEqual([both, both, both]);
+        expect([lab.conflicts.toSorted(), home.conflicts]).toEqual([Object.keys(copies).sort(), []]);
+    });
+
+    test("an untouched start file gives way to a folder of its name", async () => {
+        const { lab, home, savedFiles } = await setUp();
+        const here = await lab.open();
+        await here.workspace.remove("app.py");
+        await here.workspace.write("app.py/main.py", "main");
+        await lab.settle();
+        home.network = "hung";
+        const there = await home.open(50);
+        home.network = "up";
+        await home.settle();
+        expect([there.files(), await savedFiles(), home.conflicts]).toEqual([here.files(), here.files(), []]);
+    });
+
     test("a lesson opens although the server hangs, and its start files do not replace the work", async () => {
         const { lab, home, savedFiles } = await setUp();
         const here = await lab.open();
