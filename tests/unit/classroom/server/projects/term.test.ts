@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { DAY } from "./project-class";
 import { NAMES, SECTIONS, Term, type Action, type Standing } from "./term";
 
-/** Each run is a whole term. DRYDOCK_SEEDS multiplies their number. */
-const numRuns = 3 * Number(process.env.DRYDOCK_SEEDS ?? 1);
+/** Each run is a whole term, and the first is scripted. DRYDOCK_SEEDS multiplies the others. */
+const numRuns = 1 + 3 * Number(process.env.DRYDOCK_SEEDS ?? 1);
 
 const who = fc.constantFrom(...NAMES);
 const group = fc.constantFrom("1", "1", "Team 1", "2", "Red", "red", "TBD", "");
@@ -49,6 +49,25 @@ const OPENING: Action[] = [
     ...NAMES.slice(1, 4).map((who): Action => ({ kind: "push", who, fails: "hidden" })),
 ];
 
+/** What a few random terms seldom reach: a rename, a release while another section has time, and a withdrawal after feedback. */
+const SCRIPTED: [{ section: string; group: string }[], Action[]] = [
+    NAMES.map((_, at) => ({ section: SECTIONS[at < 2 ? 0 : 1]!, group: "1" })),
+    [
+        { kind: "rename" },
+        { kind: "due", section: "Friday", days: 3 },
+        { kind: "wait", milliseconds: 2 * DAY },
+        { kind: "push", who: "Ada", fails: "" },
+        { kind: "submit", who: "Ada" },
+        { kind: "mark-all", points: 10 },
+        { kind: "release", who: null },
+        { kind: "percent", latePercent: 25 },
+        { kind: "read", who: "Ben" },
+        { kind: "push", who: "Ben", fails: "" },
+        { kind: "withdraw", who: null },
+        { kind: "push", who: "Ben", fails: "" },
+    ],
+];
+
 const MEMBERSHIP = ["move", "join", "confirm-teams"];
 const MAY_CHANGE = {
     commit: ["push", "submit", "choose", ...MEMBERSHIP],
@@ -81,8 +100,10 @@ test("no submission or released mark changes unless an action names it, and the 
                     if (!mayChange("commit")) expect(now.commit, where).toBe(was?.commit);
                     if (was?.released !== undefined && !mayChange("released"))
                         expect(now.released, where).toBe(was.released);
+                    const due = term.dueOf(now, after);
+                    if (now.commit && now.released === undefined) expect(now.due, where).toBe(due);
                     if (was?.released === undefined && now.released !== undefined && !MEMBERSHIP.includes(one.kind)) {
-                        expect([one.kind, named.includes(name), (now.due ?? 0) < term.now], where).toEqual([
+                        expect([one.kind, named.includes(name), (due ?? 0) < term.now], where).toEqual([
                             "release",
                             true,
                             true,
@@ -102,7 +123,7 @@ test("no submission or released mark changes unless an action names it, and the 
             expect(grades).toEqual(board);
             await term.close();
         }),
-        { numRuns, seed: Number(process.env.DRYDOCK_SEEDS ?? 1), endOnFailure: true },
+        { numRuns, examples: [SCRIPTED], seed: Number(process.env.DRYDOCK_SEEDS ?? 1), endOnFailure: true },
     );
     expect([...seen].sort()).toEqual(["counted", "not counted", "release"]);
 }, 1_800_000);

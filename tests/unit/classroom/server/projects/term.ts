@@ -4,6 +4,7 @@ import { expect } from "vitest";
 import { gradeClass } from "../../../../../src/classroom/grades/grades";
 import { pointsOf } from "../../../../../src/classroom/grades/marks";
 import { readSubmissions } from "../../../../../src/classroom/grades/submissions/submissions";
+import { teamOf } from "../../../../../src/classroom/server/projects/data/teams";
 import { encodeText } from "../../../../../src/shared/bytes/bytes";
 import { laptopRemote } from "../../../../../src/shared/domain/class-git";
 import { commit, git, PROJECT as lesson, withPassword, writeFiles } from "../../../../class/project-course";
@@ -38,6 +39,7 @@ export interface Standing {
     commit?: string;
     at?: number;
     due: number | null;
+    section: string | null;
     /** The mark, once it is released. */
     released?: number | "held";
     /** Those who share the submission. */
@@ -74,6 +76,8 @@ export class Term {
     readonly #origins = new Map<string, string>();
     /** The origins of the repositories whose results a member has read. */
     readonly #read = new Set<string | undefined>();
+    /** The due dates that staff have set: the class's under null, and the others by section or by student. */
+    readonly #dues = new Map<string | null, number | null>([[null, START + DAY]]);
 
     private constructor(
         private room: TestClass,
@@ -93,20 +97,30 @@ export class Term {
 
     hasRead = (standing: Standing | undefined): boolean => this.#read.has(standing?.origin);
 
+    /** By what staff have set, not by the server: the latest of the members' own. */
+    dueOf({ team }: Standing, standings: Map<string, Standing>): number | null {
+        const dues = team.map(name => {
+            const usual = this.#dues.get(standings.get(name)!.section) ?? this.#dues.get(null) ?? Infinity;
+            return Math.max(usual, this.#dues.get(name) ?? 0);
+        });
+        return dues.includes(Infinity) ? null : Math.max(...dues);
+    }
+
     close = (): Promise<void> => this.room.close();
 
     async standings(): Promise<Map<string, Standing>> {
-        const [{ results }, rows] = [await this.room.snapshot(), await this.#rows()];
-        const nameOf = (id: number) => [...this.#students].find(([, one]) => one.id === id)![0];
+        const [{ results, students }, rows] = [await this.room.snapshot(), await this.#rows()];
         return new Map(
             [...this.#students].map(([name, { id }]): [string, Standing] => {
                 const row = rows.find(({ students }) => students.includes(id));
-                if (!row) return [name, { due: null, team: [name] }];
+                const section = students.find(one => one.id === id)!.section ?? null;
+                if (!row) return [name, { due: null, section, team: [name] }];
                 const { held, earned } = results.find(one => one.student === id && one.lesson === lesson)!;
                 const { commit, at } = row.submission!;
                 const released = row.isReleased ? { released: held ? ("held" as const) : earned } : {};
                 const origin = this.#origins.get(commit)!;
-                return [name, { commit, at, due: row.due, team: row.students.map(nameOf), origin, ...released }];
+                const team = row.students.map(this.#nameOf);
+                return [name, { commit, at, due: row.due, section, team, origin, ...released }];
             }),
         );
     }
@@ -122,20 +136,19 @@ export class Term {
         const named = name === null ? NAMES : (before.get(name)?.team ?? [name]);
         switch (action.kind) {
             case "roster":
-            case "rename":
             case "restart":
-                if (action.kind === "roster") this.rows = action.rows;
-                if (action.kind === "rename")
-                    this.rows = this.rows.map(row => ({ ...row, group: row.group && `${row.group} b` }));
-                this.room = await this.room.restart({ ...options, roster: rosterOf(this.rows) });
+                await this.#restart(action.kind === "roster" ? action.rows : this.rows);
                 break;
-            case "confirm-teams": {
-                const { revision, groups } = await instructor.call("board/roster-teams", {});
-                await instructor.call("board/confirm-teams", { revision });
-                return {
-                    named: groups.flatMap(({ members }) => members.flatMap(one => (one.isMoved ? one.name : []))),
-                };
+            case "rename": {
+                const { groups } = await instructor.call("board/roster-teams", {});
+                const renamed = (group: string) => (["", "TBD"].includes(group) ? group : `${group} b`);
+                await this.#restart(this.rows.map(row => ({ ...row, group: renamed(row.group) })));
+                // with nothing else to decide, confirming the new names must move nobody's work
+                if (groups.length === 0) await this.#confirmTeams();
+                break;
             }
+            case "confirm-teams":
+                return { named: await this.#confirmTeams() };
             case "join":
                 await this.#join(action.who);
                 return { named: [action.who] };
@@ -145,11 +158,13 @@ export class Term {
             case "section":
                 await instructor.call("board/section", { students: [student], section: action.section });
                 break;
-            case "due":
-                await (action.section === null
+            case "due": {
+                const isSet = await (action.section === null
                     ? instructor.call("board/assign", { lesson, due })
                     : unlessRefused(instructor.call("board/section-due", { lesson, section: action.section, due })));
+                if (isSet) this.#dues.set(action.section, due);
                 break;
+            }
             case "percent":
                 await instructor.call("board/project-settings", { ...action, lesson, isIndividual: false });
                 break;
@@ -157,6 +172,7 @@ export class Term {
                 const isGranted = await unlessRefused(
                     instructor.call("board/extension", { ...key, due, reopen: action.reopen }),
                 );
+                if (isGranted) for (const member of await this.#teamOf(student)) this.#dues.set(member, due);
                 if (isGranted && action.reopen && due !== null && due > this.now)
                     this.#read.delete(before.get(action.who)!.origin);
                 break;
@@ -236,6 +252,25 @@ export class Term {
     }
 
     #rows = async (step = "report") => (await this.room.instructor.call("board/marking", { lesson, step })).rows;
+
+    #nameOf = (id: number): string => [...this.#students].find(([, one]) => one.id === id)![0];
+
+    /** Also of a team that has no submission, and so no row on the board. */
+    #teamOf(student: number): string[] {
+        return teamOf(this.room.classes.main.db, { student, lesson }).members.map(this.#nameOf);
+    }
+
+    async #restart(rows: Row[]): Promise<void> {
+        this.rows = rows;
+        this.room = await this.room.restart({ ...options, roster: rosterOf(rows) });
+    }
+
+    /** Resolves to those whom the proposal showed as moved. */
+    async #confirmTeams(): Promise<string[]> {
+        const { revision, groups } = await this.room.instructor.call("board/roster-teams", {});
+        await this.room.instructor.call("board/confirm-teams", { revision });
+        return groups.flatMap(({ members }) => members.flatMap(one => (one.isMoved ? one.name : [])));
+    }
 
     /** Lets the server's queue test what it has not. */
     async #test(): Promise<void> {
