@@ -1,7 +1,6 @@
 /** A course with the skeleton of `new project` and a written answer, and git as a student runs it. */
 import { execFile } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { devNull } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { projectFiles } from "../../src/authoring/lint/project-skeleton";
@@ -68,7 +67,7 @@ export async function git(cwd: string, args: string[], more: NodeJS.ProcessEnv =
     const env = {
         PATH: process.env.PATH,
         GIT_CONFIG_NOSYSTEM: "1",
-        GIT_CONFIG_GLOBAL: devNull,
+        GIT_CONFIG_GLOBAL: "/dev/null",
         GIT_TERMINAL_PROMPT: "0",
         ...more,
     };

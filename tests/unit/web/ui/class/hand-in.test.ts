@@ -1,7 +1,6 @@
 /** The page's Hand in button, with bash and the computer's git in place of a guest's. */
 import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
-import { devNull } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { projectFiles } from "../../../../../src/authoring/lint/project-skeleton";
@@ -25,7 +24,7 @@ const starter = Object.fromEntries(
 async function openTab(name = "Ben B") {
     const { room, ada, ben, folder: laptop } = await setUp();
     const folder = writeFiles(temporaryFolder(), starter);
-    const env = { PATH: process.env.PATH, GIT_CONFIG_NOSYSTEM: "1", GIT_CONFIG_GLOBAL: devNull };
+    const env = { PATH: process.env.PATH, GIT_CONFIG_NOSYSTEM: "1", GIT_CONFIG_GLOBAL: "/dev/null" };
     const exec = ([program, ...args]: string[]): Promise<ExecResult> =>
         new Promise(resolve =>
             execFile(program!, args, { cwd: folder, env }, (error, stdout, stderr) =>
