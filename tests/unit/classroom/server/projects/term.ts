@@ -172,7 +172,7 @@ export class Term {
                 const isGranted = await unlessRefused(
                     instructor.call("board/extension", { ...key, due, reopen: action.reopen }),
                 );
-                if (isGranted) for (const member of await this.#teamOf(student)) this.#dues.set(member, due);
+                if (isGranted) for (const member of this.#teamOf(student)) this.#dues.set(member, due);
                 if (isGranted && action.reopen && due !== null && due > this.now)
                     this.#read.delete(before.get(action.who)!.origin);
                 break;
