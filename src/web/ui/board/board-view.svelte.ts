@@ -3,6 +3,7 @@ import type { Stop } from "../../../shared/async/lifetime";
 import { randomToken } from "../../../classroom/api/codes";
 import type { Board } from "../../../classroom/api/feed";
 import type { BoardLesson, BoardStudent, Hand } from "../../../classroom/api/model";
+import type { GroupChoice } from "../../../classroom/api/teams";
 import type { KeptValues } from "../../../shared/storage/saved-values";
 import { serveTickets } from "../class/live/presenter-channel";
 import { anonymous } from "./model/anonymous";
@@ -44,6 +45,8 @@ export class BoardView {
     lessonWords = $state.raw<readonly string[]>([]);
     /** Unsent replies by student, and the unsent announcement. They outlast their dialog. */
     readonly drafts = $state<Partial<Record<number | "announcement", string>>>({});
+    /** What was chosen for the roster's groups, by their keys, until it is confirmed. It outlasts its dialog. */
+    teamChoices: Record<string, GroupChoice> = {};
     /** Names the channel to the tab from which the instructor presents. It outlasts a reload. */
     readonly presenterChannel: string;
     /** The lesson in the grid; "" for all of them. */

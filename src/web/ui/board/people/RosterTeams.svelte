@@ -3,6 +3,7 @@
     import { untrack } from "svelte";
     import type { ResponseOf } from "../../../../classroom/api/routes";
     import type { GroupChoice } from "../../../../classroom/api/teams";
+    import { DrydockError } from "../../../../shared/errors";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -17,8 +18,19 @@
     let isConfirmed = $state(false);
     let heading = $state<HTMLElement>();
 
-    async function load(choices = shown?.choices ?? {}): Promise<void> {
+    async function propose(choices: Record<string, GroupChoice>): Promise<void> {
         shown = { ...(await view.client.call("board/roster-teams", { choices })), choices };
+        view.teamChoices = choices;
+    }
+
+    async function load(): Promise<void> {
+        try {
+            await propose(view.teamChoices);
+        } catch (thrown) {
+            // a new roster may lack the group that another was merged into
+            if (!(thrown instanceof DrydockError) || thrown.code !== "class.bad-request") throw thrown;
+            await propose({});
+        }
     }
 
     $effect(() => {
@@ -27,7 +39,7 @@
 
     async function choose(key: string, select: HTMLSelectElement): Promise<void> {
         const choices = { ...shown!.choices, [key]: choiceOf(select.value) };
-        await submission.run(() => load(choices));
+        await submission.run(() => propose(choices));
         // a choice that was refused must not stay on the screen
         const group = shown!.groups.find(one => one.key === key);
         if (group) select.value = choiceValue(group.choice);
@@ -37,6 +49,7 @@
         const { revision, choices } = shown!;
         try {
             await view.client.call("board/confirm-teams", { revision, choices });
+            view.teamChoices = {};
             isConfirmed = true;
             heading?.focus();
         } finally {

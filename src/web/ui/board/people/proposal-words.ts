@@ -10,10 +10,12 @@ export const choiceValue = (choice: GroupChoice): string => (typeof choice === "
 export const choiceOf = (value: string): GroupChoice =>
     value === "team" || value === "none" || value === "skip" ? value : { mergeInto: value };
 
-export function outcomeWords({ choice, team, isRenamed }: ProposedGroup): string {
+export function outcomeWords({ choice, team, isRenamed, similar }: ProposedGroup): string {
     if (choice === "skip") return "Nobody moves.";
     if (choice === "none") return "They work alone.";
-    if (!team) return typeof choice === "string" ? "A new team." : "They join that group's team.";
+    // the list cuts a long name off
+    const into = similar.find(({ key }) => key === choiceValue(choice));
+    if (!team) return into ? `They join ${teamLabel(into)}.` : "A new team.";
     return isRenamed ? `Renames ${teamLabel(team)}, which keeps its work.` : `The existing team ${teamLabel(team)}.`;
 }
 

@@ -9,6 +9,7 @@
     import SideSection from "./SideSection.svelte";
 
     let { board }: { board: Board } = $props();
+    const UNDECIDED = "The roster's groups would make or change teams.";
     const view = getBoardView();
     const submission = new Submission();
     const waiting = $derived(board.students.filter(({ unconfirmed }) => unconfirmed));
@@ -27,7 +28,7 @@
         items={waiting}
         key={({ id }) => id}
         count={waiting.length}
-        empty="No member waits to be confirmed."
+        empty={undecided ? UNDECIDED : "No member waits to be confirmed."}
     >
         {#snippet item({ id, name, team = "", section })}
             <p><b><bdi>{name}</bdi></b> in <bdi>{teamLabel({ name: team, section })}</bdi></p>
@@ -49,7 +50,7 @@
                 />
             {/if}
             {#if undecided}
-                <p class="form-note">The roster's groups would make or change teams.</p>
+                {#if waiting.length > 0}<p class="form-note">{UNDECIDED}</p>{/if}
                 <div>
                     <button class="button" onclick={() => (view.dialog = { kind: "people" })}>Review the teams</button>
                 </div>
