@@ -36,10 +36,11 @@ test("an instructor confirms a roster's teams and a claimed name, and that stude
     const [board, ada] = [await browser.context.newPage(), await browser.context.newPage()];
 
     await step("a student waits for the teams", async () => {
-        await ada.goto(`${joinLink(room.url, room.joinCode)}#/${PROJECT}`);
+        await ada.goto(joinLink(room.url, room.joinCode));
         await ada.getByLabel("Your name").selectOption({ label: "Ada A" });
         await press(ada.locator("dialog"), "Join");
         await press(ada, "I have written it down");
+        await ada.goto(`${room.url}#/${PROJECT}`);
         await shows(ada, "Your instructor has not confirmed the teams yet.");
     });
 
@@ -64,6 +65,8 @@ test("an instructor confirms a roster's teams and a claimed name, and that stude
         const { entry } = (await room.snapshot()).settings.roster.find(({ name }) => name === "Ben B")!;
         await join(room, { entry });
         await shows(ada, "Nobody has confirmed yet that you belong to your team.");
+        await board.setViewportSize({ width: 390, height: 844 });
+        await board.getByRole("tab", { name: "teams to confirm" }).click();
         await shows(board, "Confirm all 2");
         await press(board, "Confirm Ada A");
         await press(ada, "Confirm Ben B");

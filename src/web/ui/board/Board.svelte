@@ -29,7 +29,7 @@
     const hands = $derived(view.shown?.students.filter(({ hand }) => hand).length ?? 0);
     const tabs = $derived([
         ["grid", "Students"],
-        ["side", `Hands (${hands}), reports, failures`],
+        ["side", `Hands (${hands}), ${view.hasTeamsToConfirm ? "teams to confirm" : "reports, failures"}`],
     ] as const);
     let shown = $state<"grid" | "side">("grid");
     const student = $derived(dialog && "student" in dialog ? view.students.get(dialog.student) : undefined);

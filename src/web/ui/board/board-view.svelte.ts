@@ -129,6 +129,13 @@ export class BoardView {
         return this.board?.settings.viewer?.role !== "assistant";
     }
 
+    /** The roster's groups or claimed names wait for this member of staff. */
+    get hasTeamsToConfirm(): boolean {
+        if (!this.shown || this.projector) return false;
+        const { settings, students } = this.shown;
+        return (this.isInstructor && settings.undecidedTeams !== undefined) || students.some(one => one.unconfirmed);
+    }
+
     get isOperator(): boolean {
         return this.board?.settings.viewer === undefined;
     }

@@ -22,7 +22,7 @@
     }
 </script>
 
-{#if !view.projector && (waiting.length > 0 || undecided || isUsed)}
+{#if view.hasTeamsToConfirm || (isUsed && !view.projector)}
     <SideSection
         title="Teams to confirm"
         items={waiting}
