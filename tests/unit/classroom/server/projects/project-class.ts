@@ -1,5 +1,6 @@
 /** A class with a project, and the computer's git. The tests of a submission are faked: each line of FAILS names a failing item. */
 import { expect } from "vitest";
+import { applyMessage, type Board, type FeedMessage } from "../../../../../src/classroom/api/feed";
 import { likenessOf } from "../../../../../src/classroom/grades/marking/similarity";
 import type { Verifier } from "../../../../../src/classroom/server/verification/queue";
 import { decodeText, encodeText } from "../../../../../src/shared/bytes/bytes";
@@ -67,11 +68,21 @@ export const submitted = async (student: Joined) => (await ownWork(student)).rep
 export const resultOf = async (room: TestClass, { view }: Joined, lesson = PROJECT) =>
     (await room.snapshot()).results.find(one => one.student === view.student && one.lesson === lesson);
 
+/** Resolves when the new runs have ended. Earlier ones may have left results, and a release waits for the queue. */
 export async function runTests(staff: TestClass["instructor"]): Promise<void> {
     await staff.call("board/verify-again", { lesson: PROJECT });
+    const following = new AbortController();
+    let board: Board | undefined;
+    const follow = (messages: FeedMessage[]) => messages.forEach(message => (board = applyMessage(board!, message)));
+    staff.follow(follow, following.signal).catch(() => "it is aborted below");
     const isTested = async () =>
+        board?.settings.verifying?.queue.length === 0 &&
         (await staff.call("board/marking", { lesson: PROJECT, step: "build" })).rows.every(({ result }) => result);
-    await expect.poll(isTested, { timeout: 20_000 }).toBe(true);
+    try {
+        await expect.poll(isTested, { timeout: 20_000 }).toBe(true);
+    } finally {
+        following.abort();
+    }
 }
 
 export async function mark(
