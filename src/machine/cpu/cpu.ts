@@ -2,12 +2,14 @@
 import { LOOKAHEAD } from "./decoder/record";
 import { writeDecoderTables } from "./decoder/tables";
 import { CodeCache, FULL_BUDGET, type CodeBudget } from "./execution/code-cache";
-import { NO_RETURN, profiling, run } from "./execution/dispatcher";
+import { profiling, run } from "./execution/dispatcher";
 import { Handlers } from "./execution/interpreter";
 import { statusFlags, storedFlags } from "./flags";
 import { MemoryViews, type Bus, type Host } from "./host";
 import { ENCODINGS } from "./instructions/all";
 import { HANDLER_LIMIT, OPEN_BUS, OWNED_AREAS, PAGE_BYTES, QUEUE_LIMIT, TABLE_AREA } from "./layout";
+import type { HashPage, PageName } from "./linking/page-names";
+import type { RecordedPage } from "./linking/recorder";
 import { flushAll } from "./memory/tlb";
 import { budget, controlFlags, Flag, halted, interruptRequest, ram, savedRegisters, unspent } from "./state";
 import { Halt } from "./system/interrupts";
@@ -19,6 +21,9 @@ export interface CpuOptions {
     /** Where the guest's RAM lies in it: whole pages, with some memory after them. */
     ram: { start: number; bytes: number };
     bus: Bus;
+    hashPage: HashPage;
+    /** Whether to count what `takeRecording` returns. */
+    records?: boolean;
     /** When code is translated. `threshold: Infinity` turns the translator off. */
     tuning?: Tuning;
     budget?: CodeBudget;
@@ -34,6 +39,9 @@ export interface Tuning {
 /** Translating and compiling an instruction costs about as much as interpreting it a few hundred times. */
 const TUNING: Tuning = { threshold: 60, delay: 3000 };
 
+/** A page's first fetch takes about as long as this many instructions. */
+const NEW_PAGE_COST = 10_000;
+
 /** The registers by name, in little-endian bytes. `statusFlags` has those six bits of RFLAGS. */
 export type CpuState = Record<string, Uint8Array>;
 
@@ -44,14 +52,16 @@ export class Cpu {
     readonly memory: MemoryViews;
     readonly #linker: Linker;
     readonly #code: CodeCache;
-    readonly #run: (returnKey: number) => unknown;
+    readonly #run: (returnAddress: bigint, identity: bigint, depth: number) => unknown;
     readonly #ramStart: number;
     readonly #tuning: Tuning;
     /** Approximate: where paths through translated code merge, the first one's count stands for all. */
     instructions = 0;
     interpreted = 0;
 
-    constructor({ memory, ram: { start, bytes }, bus, tuning = TUNING, budget = FULL_BUDGET }: CpuOptions) {
+    constructor(options: CpuOptions) {
+        const { memory, bus, hashPage, records = false, tuning = TUNING, budget = FULL_BUDGET } = options;
+        const { start, bytes } = options.ram;
         const overlaps = (area: typeof TABLE_AREA): boolean => start < area.end && start + bytes > area.start;
         if ((start | bytes) % PAGE_BYTES !== 0 || OWNED_AREAS.some(overlaps))
             throw new RangeError(`RAM cannot lie at ${start}, with ${bytes} bytes`);
@@ -66,12 +76,17 @@ export class Cpu {
             bus,
             // each can take as long as thousands of instructions, so a slice of them would last for seconds
             handlerOf: form => (this.endSlice(), handlers.numberOf(form)),
-            profileOf: (page, mode) => (this.endSlice(), this.#code.profileOf(page, mode)),
+            profileOf: (page, mode) => (this.#shortenSlice(NEW_PAGE_COST), this.#code.profileOf(page, mode)),
             invalidate: (address, count) => (this.endSlice(), this.#code.invalidate(address, count)),
         };
         this.#linker = new Linker(memory, table, host);
         const handlers = new Handlers(this.#linker, table, host);
-        this.#code = new CodeCache(this.#linker, table, this.memory, budget);
+        this.#code = new CodeCache(this.#linker, table, this.memory, {
+            budget,
+            hashPage,
+            records,
+            endSlice: () => this.endSlice(),
+        });
 
         writeDecoderTables(this.memory.words, ENCODINGS);
         this.memory.bytes.fill(0xff, OPEN_BUS, OPEN_BUS + PAGE_BYTES);
@@ -80,7 +95,11 @@ export class Cpu {
         this.memory.write(profiling.threshold, Math.min(tuning.threshold, 0xff));
         this.memory.write(profiling.delay, tuning.delay);
         this.#linker.link(flushAll.source)();
-        this.#run = this.#linker.link(run.source) as (returnKey: number) => unknown;
+        this.#run = this.#linker.link(run.source) as (
+            returnAddress: bigint,
+            identity: bigint,
+            depth: number,
+        ) => unknown;
     }
 
     /** Runs a slice of about this many instructions, or fewer if it halts or has slow work to do. */
@@ -88,7 +107,7 @@ export class Cpu {
         const { memory } = this;
         memory.write(budget, instructions);
         memory.write(unspent, 0);
-        this.#run(NO_RETURN);
+        this.#run(0n, 0n, 0);
         this.instructions += instructions - ((memory.read(budget) + memory.read(unspent)) | 0);
         this.interpreted += memory.read(profiling.interpreted);
         memory.write(profiling.interpreted, 0);
@@ -101,9 +120,14 @@ export class Cpu {
 
     /** Makes `run` return after the present instruction, or region. */
     endSlice(): void {
+        this.#shortenSlice(Infinity);
+    }
+
+    #shortenSlice(instructions: number): void {
         const { memory } = this;
-        memory.write(unspent, memory.read(unspent) + memory.read(budget));
-        memory.write(budget, 0);
+        const taken = Math.max(0, Math.min(instructions, memory.read(budget) | 0));
+        memory.write(unspent, memory.read(unspent) + taken);
+        memory.write(budget, memory.read(budget) - taken);
     }
 
     get activity(): Activity {
@@ -119,14 +143,47 @@ export class Cpu {
         return this.#code.usage;
     }
 
+    /** The instructions that the quick tier has recorded so far. Reading it takes some milliseconds. */
+    get recorded(): number {
+        return this.#code.recorded;
+    }
+
+    /** How many of the pages in use have linked code. */
+    get linkedPages(): number {
+        return this.#code.linkedPages;
+    }
+
+    /**
+     * From now on, pages that the linked module knows run its code. Not during `run`. Throws if the module does not fit
+     * this CPU, which then runs without it.
+     */
+    install(module: WebAssembly.Module): void {
+        this.#code.install(module);
+    }
+
+    /** Not during `run`. */
+    uninstall(module: WebAssembly.Module): void {
+        this.#code.uninstall(module);
+    }
+
+    /** Calls `listener` for each page that the quick tier has translated, and from then on when it begins with one. */
+    watchHotPages(listener: (name: PageName) => void): void {
+        this.#code.watchHotPages(listener);
+    }
+
+    /** What `link` makes a module of: the code that the quick tier has run. Not during `run`. */
+    takeRecording(): RecordedPage[] {
+        return this.#code.takeRecording();
+    }
+
     /** Sets the INTR pin. */
     requestInterrupt(isRequested: boolean): void {
         this.memory.write(interruptRequest, Number(isRequested));
     }
 
-    /** Call it when anything but the CPU writes to RAM. `address` is physical. */
+    /** Call it before anything but the CPU writes to RAM. `address` is physical. */
     invalidate(address: number, bytes: number): void {
-        if (this.#code.invalidate(this.#ramStart + address, bytes)) this.endSlice();
+        this.#code.invalidate(this.#ramStart + address, bytes);
     }
 
     /** Drops all translations and profiles. */

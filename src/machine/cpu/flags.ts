@@ -85,8 +85,8 @@ function resultOf(operation: Operation, size: number, a: Value, b: Value): Value
     }
 }
 
-const productHigh = pureHelper("productHigh", [I64, I64], I64, (a, b) => multiplyHigh(a, b, false));
-const signedProductHigh = pureHelper("signedProductHigh", [I64, I64], I64, (a, b) => multiplyHigh(a, b, true));
+export const productHigh = pureHelper("productHigh", [I64, I64], I64, (a, b) => multiplyHigh(a, b, false));
+export const signedProductHigh = pureHelper("signedProductHigh", [I64, I64], I64, (a, b) => multiplyHigh(a, b, true));
 
 function carryOf(operation: Operation, size: number, a: Value, b: Value): Value {
     const top = 8 * size - 1;
@@ -196,10 +196,14 @@ export const commonFlags = (one: KnownFlags, other: KnownFlags): KnownFlags =>
 export class Flags {
     known = UNKNOWN_FLAGS;
 
-    constructor(private readonly record: FlagRecord) {}
+    constructor(protected record: FlagRecord) {}
+
+    /** Called before all of the record is written. */
+    protected replace(): void {}
 
     set(operation: Operation, size: number, a: Value, b?: Operand): void {
         dropProvisional();
+        this.replace();
         provisionally(() => {
             this.#setOperands(size, a, b);
             this.record.operation.set(encode(operation, size));
@@ -231,6 +235,7 @@ export class Flags {
 
     setKeepingCarry(operation: Operation, size: number, a: Value, b: Operand): void {
         const carry = this.carry();
+        this.replace();
         provisionally(() => {
             this.record.operation.set(carry.shl(CARRY_BIT).or(encode(operation, size) | CARRY_OVERRIDDEN));
             this.#setOperands(size, a, b);

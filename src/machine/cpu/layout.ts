@@ -39,6 +39,10 @@ export const TLB_SLOT_BYTES = 16;
 export const TLB_COUNT = 7;
 export const TLBS = allocateTable(TLB_COUNT * TLB_SLOTS * TLB_SLOT_BYTES);
 
+/** Beside each slot of the TLBs for fetches: its tag again, and the identity of its page. See memory/tlb.ts. */
+export const FETCH_TLB_COUNT = 3;
+export const GUARDS = allocateTable(FETCH_TLB_COUNT * TLB_SLOTS * TLB_SLOT_BYTES);
+
 /** The addresses of the slots that a change of CR3 must empty. */
 export const LOCAL_SLOT_LIMIT = 16_384;
 export const LOCAL_SLOTS = allocateTable(4 * LOCAL_SLOT_LIMIT);
@@ -62,13 +66,16 @@ export const DECODER_TABLES = allocateTable(DECODER_TABLES_BYTES);
 export const HANDLER_CACHE_BITS = 14;
 export const HANDLER_CACHE = allocateTable(8 << HANDLER_CACHE_BITS);
 
-/** Functions in the table: first the interpreter's handlers, then the regions. */
+/** Functions in the table: first the interpreter's handlers, then the quick tier's regions, then those of linked modules. */
 export const HANDLER_LIMIT = 8192;
 export const REGION_LIMIT = 100_000;
 
+/** Entries into linked modules, over all pages that are in use. */
+export const LINKED_ENTRY_LIMIT = 100_000;
+
 /** Pairs of a key and the number of a region. Probing runs past the end instead of wrapping around. */
 export const ENTRY_TABLE_BITS = 18;
-export const ENTRY_TABLE_SLOTS = (1 << ENTRY_TABLE_BITS) + REGION_LIMIT + 1;
+export const ENTRY_TABLE_SLOTS = (1 << ENTRY_TABLE_BITS) + REGION_LIMIT + LINKED_ENTRY_LIMIT + 1;
 export const ENTRY_TABLE = allocateTable(8 * ENTRY_TABLE_SLOTS);
 
 /** The same pairs for recent lookups, directly mapped. It is small enough for the host's caches. */
@@ -84,6 +91,13 @@ export const CODE_PAGES = allocateTable(4 << (32 - PAGE_SHIFT));
 
 export const PROFILE_LIMIT = 12_288;
 export const PROFILES = allocateTable(PROFILE_LIMIT * PAGE_BYTES);
+
+/** The identity of each profile's page. */
+export const IDENTITIES = allocateTable(8 * PROFILE_LIMIT);
+
+/** What regions count for the linker: see linking/counters.ts. */
+export const COUNTERS_BYTES = 12 << 20;
+export const COUNTERS = allocateTable(COUNTERS_BYTES);
 
 export const TABLE_AREA = { start: TABLES_START, end: tablesEnd };
 

@@ -3,10 +3,11 @@ import { decode } from "../decoder/decoder";
 import { decoded, LOOKAHEAD } from "../decoder/record";
 import type { Host } from "../host";
 import { HASH_FACTOR, PAGE_BYTES, QUEUE, QUEUE_LIMIT, allocateState } from "../layout";
+import { pendingSite, voteForTarget } from "../linking/counters";
 import { bytesLeftInPage, commitWrite } from "../memory/access";
 import { COUNT, TRANSLATED } from "../memory/code-pages";
 import { translateAddress } from "../memory/paging";
-import { Access, fetchTlb, misses, slotAt, slotOffset } from "../memory/tlb";
+import { Access, fetchTlb, guardAt, misses, slotAt, slotOffset } from "../memory/tlb";
 import {
     budget,
     controlFlags,
@@ -25,7 +26,7 @@ import {
 import { debugTraps, hasBreakpoints, isDebugging, matchBreakpoints, SINGLE_STEP, Watch } from "../system/debug";
 import { fault, Vector } from "../system/faults";
 import { Cause, deliver, deliverFault, Halt } from "../system/interrupts";
-import { helper, hostFunction, type Callable } from "../wasm/linker";
+import { helper, hostFunction, withTable } from "../wasm/linker";
 import {
     block,
     branch,
@@ -37,6 +38,7 @@ import {
     leaveIf,
     loop,
     pin,
+    tailCallIndirect,
     variable,
     when,
     type Label,
@@ -46,14 +48,26 @@ import { i32, I32, I64, select, type Value } from "../wasm/value";
 import { lookUpEntry } from "./entry-table";
 import { callHandler } from "./interpreter";
 
-/** Takes the address of its first instruction, and returns that of the instruction to run next. */
-export const REGION = { params: [I64], result: I64 } as const;
+/**
+ * Takes the address of its first instruction and the depth of the engine's stack, and returns the address of the
+ * instruction to run next.
+ */
+export const REGION = { params: [I64, I32], result: I64 } as const;
 
 /** A region takes this from the budget to have the next instruction interpreted, which spares the usual exit a check. */
 export const INTERPRET_NEXT = 2 ** 30;
 
-/** No instruction has this key. */
-export const NO_RETURN = 0;
+/** In frames of regions. A linked region that is called from deeper than this returns at once. */
+export const DEPTH_LIMIT = 400;
+
+/** A call through the dispatcher takes this many frames. */
+const RUN_CALL_DEPTH = 3;
+
+/** Where a call returns to: the address, and the identity of the page that was there. No page has the identity zero. */
+interface Return {
+    address: Value;
+    identity: Value;
+}
 
 export const profiling = {
     /** How often an instruction is interpreted before it is queued. Below COUNT, or nothing is translated. */
@@ -70,42 +84,44 @@ const FETCH_BUFFER = allocateState(2 * LOOKAHEAD);
 
 const acknowledgeInterrupt = hostFunction([], I32, (host: Host) => host.bus.acknowledgeInterrupt());
 
-const withTable = (callable: Callable): Callable => {
-    Object.assign(callable.source, { usesTable: true });
-    return callable;
-};
+const mustInterpretNext = (): Value => budget.less(-INTERPRET_NEXT / 2);
 
-/** Each takes a few frames of the engine's stack. */
-const CALL_DEPTH_LIMIT = 128;
-const callDepth = scratch(4);
-
+/** INTERPRET_NEXT stays in the budget. */
 function endSlice(): void {
-    unspent.set(unspent.add(budget));
-    budget.set(0);
+    const request = pin(select(mustInterpretNext(), -INTERPRET_NEXT, 0));
+    unspent.set(unspent.add(budget.sub(request)));
+    budget.set(request);
 }
 
-/** Runs regions while there are any for `address`, and budget. Emits `arrive` for the instruction with `returnKey`. */
-function followRegions(address: Place, returnKey: Value, arrive: () => void): void {
+/** `offset`: of the address's slot, which must be a hit. */
+function whenArrived(address: Value, offset: Value, back: Return, arrive: () => void): void {
+    when(address.eq(back.address), () => when(guardAt(offset).identity.eq(back.identity), arrive));
+}
+
+/** Runs regions while there are any for `address`, and budget. Emits `arrive` for the instruction at `back`. */
+function followRegions(address: Place, back: Return, depth: Value, arrive: () => void): void {
     block(stop =>
         loop(next => {
             branchIf(budget.lessOrEqual(0), stop, "unlikely");
-            const slot = slotAt(pin(slotOffset(address, fetchTlb(mode))));
+            const offset = pin(slotOffset(address, fetchTlb(mode)));
+            const slot = slotAt(offset);
             branchIf(misses(slot, address, 1), stop, "unlikely");
-            const key = pin(address.to(I32).add(slot.toProfile));
-            when(key.eq(returnKey), arrive);
-            lookUpEntry(key, region => {
-                address.set(callIndirect(REGION, region, address));
+            voteForTarget(guardAt(offset).identity.or(address.and(PAGE_BYTES - 1)));
+            whenArrived(address, offset, back, arrive);
+            lookUpEntry(pin(address.to(I32).add(slot.toProfile)), region => {
+                address.set(callIndirect(REGION, region, address, depth));
                 branch(next);
             });
         }),
     );
+    pendingSite.set(0);
     rip.set(address);
 }
 
 /** Apart from `run`, so that engines keep its values in registers. */
 const runRegions = withTable(
-    helper("runRegions", [I64, I32], undefined, (address, returnKey) =>
-        followRegions(address, returnKey, () => {
+    helper("runRegions", [I64, I64, I64, I32], undefined, (address, backAddress, identity, depth) =>
+        followRegions(address, { address: backAddress, identity }, depth, () => {
             rip.set(address);
             leave();
         }),
@@ -114,30 +130,46 @@ const runRegions = withTable(
 
 /**
  * Runs a guest's call within the region that makes it, which saves looking up a region for the return. Returns the address
- * at which to continue: that of the instruction with `returnKey`, unless the budget is spent. A key names a physical page
- * and a mode, and dropping a region ends the slice, so the caller is then still valid whatever has run meanwhile.
+ * at which to continue: that of the return, unless the budget is spent. An identity names a page's code and a mode, and
+ * dropping a region ends the slice, so the caller is then still valid whatever has run meanwhile.
  */
 export const runCall = withTable(
-    helper("runCall", [I64, I32], I64, (address, returnKey) => {
-        const depth = pin(callDepth);
-        when(depth.eq(CALL_DEPTH_LIMIT), endSlice, "unlikely");
-        callDepth.set(depth.add(1));
+    helper("runCall", [I64, I64, I64, I32], I64, (address, backAddress, identity, depth) => {
+        depth.set(depth.add(RUN_CALL_DEPTH));
+        when(depth.above(DEPTH_LIMIT), endSlice, "unlikely");
         block(arrived => {
-            followRegions(address, returnKey, () => branch(arrived));
-            run(returnKey);
+            followRegions(address, { address: backAddress, identity }, depth, () => branch(arrived));
+            run(backAddress, identity, depth);
             address.set(rip);
         });
-        callDepth.set(depth);
+        return address;
+    }),
+);
+
+/** Emits a tail call to the region at `address`, if the TLB has its page and there is one. */
+export function enterRegion(address: Value, depth: Value, tlb: Value): void {
+    const slot = slotAt(pin(slotOffset(address, tlb)));
+    const enter = (): void =>
+        lookUpEntry(pin(address.to(I32).add(slot.toProfile)), region =>
+            tailCallIndirect(REGION, region, address, depth),
+        );
+    when(misses(slot, address, 1).isZero(), enter, "likely");
+}
+
+/** Stands for whichever region is at the address. Without one, it returns that address. */
+export const anyRegion = withTable(
+    helper("anyRegion", [...REGION.params], I64, (address, depth) => {
+        when(depth.belowOrEqual(DEPTH_LIMIT), () => enterRegion(address, depth, fetchTlb(mode)), "likely");
         return address;
     }),
 );
 
 /**
- * Returns at the instruction with `returnKey`, or with the budget spent. It ends the slice when the CPU has halted, or the
+ * Returns at the `Return` that it is given, or with the budget spent. It ends the slice when the CPU has halted, or the
  * translator should run.
  */
 export const run = withTable(
-    helper("run", [I32], undefined, returnKey => {
+    helper("run", [I64, I64, I32], undefined, (backAddress, identity, depth) => {
         const stop = (): void => {
             endSlice();
             leave();
@@ -145,7 +177,7 @@ export const run = withTable(
         /** Whether a region could start at `rip`: control has not simply fallen through to it. */
         const isEntry = variable(i32(1));
         loop(next => {
-            const mustInterpret = variable(budget.less(-INTERPRET_NEXT / 2));
+            const mustInterpret = variable(mustInterpretNext());
             when(mustInterpret, () => budget.set(budget.add(INTERPRET_NEXT)), "unlikely");
             leaveIf(budget.lessOrEqual(0).and(mustInterpret.isZero()));
             const deliverAndContinue = (): void => {
@@ -171,7 +203,8 @@ export const run = withTable(
 
             const address = pin(rip);
             const fetchAccess = select(mode, Access.Fetch | Access.User, Access.Fetch);
-            const slot = slotAt(pin(slotOffset(address, fetchTlb(mode))));
+            const offset = pin(slotOffset(address, fetchTlb(mode)));
+            const slot = slotAt(offset);
             const fetchPage = (): void => {
                 when(translateAddress(address, fetchAccess).isZero(), deliverAndContinue);
                 isEntry.set(1);
@@ -179,9 +212,9 @@ export const run = withTable(
             when(misses(slot, address, 1), fetchPage, "unlikely");
             const key = pin(address.to(I32).add(slot.toProfile));
             when(isEntry.and(mustInterpret.isZero()), () => {
-                leaveIf(key.eq(returnKey));
+                whenArrived(address, offset, { address: backAddress, identity }, () => leave());
                 const enter = (): void => {
-                    runRegions(address, returnKey);
+                    runRegions(address, backAddress, identity, depth);
                     branch(next);
                 };
                 when(cell(1, key).and(TRANSLATED), () => lookUpEntry(key, enter));

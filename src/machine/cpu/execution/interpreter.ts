@@ -9,7 +9,7 @@ import { accessMemory } from "../memory/access";
 import { gpr, Gpr, rip } from "../state";
 import { failIf } from "../system/faults";
 import { hostFunction, type Linker } from "../wasm/linker";
-import { callIndirect, cell, leave, leaveIf, pin, when } from "../wasm/statements";
+import { buildFunction, callIndirect, cell, leave, leaveIf, pin, when, type Signature } from "../wasm/statements";
 import { I32, I64, select, type Value } from "../wasm/value";
 
 /** Returns the address of the instruction to run next. After a fault, that means nothing. */
@@ -41,6 +41,15 @@ function emitHandler(form: number): Value {
         default:
             return x.next.to(I64);
     }
+}
+
+/** The helpers that an instruction of this form can call, in an order that depends only on its definition. */
+export function calleesOf(form: number): Signature[] {
+    const callees = new Set<Signature>();
+    buildFunction(HANDLER, { ofCallee: callee => callees.add(callee).size, ofSignature: () => 0 }, () =>
+        emitHandler(form),
+    );
+    return [...callees];
 }
 
 const handlerOf = hostFunction([I32], I32, (host: Host, form: number) => host.handlerOf(form));

@@ -1,13 +1,13 @@
 /** Four-level paging, with pages of 4 KB and 2 MB. */
 import type { Host } from "../host";
-import { DISCARDED, OPEN_BUS, PAGE_BYTES, PAGE_SHIFT } from "../layout";
+import { DISCARDED, IDENTITIES, OPEN_BUS, PAGE_BYTES, PAGE_SHIFT, PROFILES } from "../layout";
 import { cr0, cr3, cr4, mode, ram, type Mode } from "../state";
 import { failIf, fault, Vector } from "../system/faults";
 import { helper, hostFunction } from "../wasm/linker";
 import { block, branchIf, cell, fillBytes, leave, pin, variable, when, type Place } from "../wasm/statements";
 import { i32, I32, i64, I64, select, type Value } from "../wasm/value";
 import { codePage, isProtected, MODE } from "./code-pages";
-import { Access, fetchTlb, fill, largePageMark } from "./tlb";
+import { Access, fetchTlb, fill, guardAt, largePageMark, slotOffset } from "./tlb";
 
 export const PHYSICAL_ADDRESS_BITS = 40;
 
@@ -66,8 +66,11 @@ export const translateAddress = helper("translateAddress", [I64, I32], I32, (add
         when(profile.isZero().or(profile.and(MODE).ne(mode)), () =>
             profile.set(profileOf(linear.shr(PAGE_SHIFT), mode)),
         );
-        const { toProfile } = fill(fetchTlb(mode), address, linear, isGlobal);
+        const { tag, toProfile } = fill(fetchTlb(mode), address, linear, isGlobal);
         toProfile.set(profile.and(-PAGE_BYTES).sub(address.to(I32).and(-PAGE_BYTES)));
+        const guard = guardAt(pin(slotOffset(address, fetchTlb(mode))));
+        guard.tag.set(tag);
+        guard.identity.set(cell(8, profile.sub(PROFILES).shr(PAGE_SHIFT).shl(3), IDENTITIES));
         leave(linear);
     });
     const level = pin(access.and(Access.User));

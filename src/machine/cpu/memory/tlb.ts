@@ -3,6 +3,7 @@
  * so a hit needs no further check.
  */
 import {
+    GUARDS,
     LARGE_PAGE_CLASSES,
     LARGE_PAGES,
     LOCAL_SLOT_LIMIT,
@@ -63,18 +64,39 @@ export function slotAt(offset: Value, tlb = 0): Slot {
     };
 }
 
+/**
+ * What code checks before it goes straight to another page's. An identity is a multiple of the page size. It is derived
+ * from the content of a page that a linked module knows, and is a serial number for any other.
+ */
+export interface Guard {
+    tag: Cell;
+    identity: Cell;
+}
+
+/** Of the slot for fetches at this offset. `tlb`: as for `slotAt`. */
+export function guardAt(offset: Value, tlb = 0): Guard {
+    const start = GUARDS + (tlb - Access.Fetch) * TLB_BYTES;
+    return { tag: cell(8, offset, start), identity: cell(8, offset, start + 8) };
+}
+
+/** Changes whenever a slot is emptied. While it stays the same, code is still where it was entered. */
+export const flushes = scratch(4);
+const countFlush = (): void => flushes.set(flushes.add(1));
+
 /** Also true if the access would run into the next page. */
 export const misses = ({ tag }: Slot, address: Value, size: Operand): Value =>
     tag.add(address).above(typeof size === "number" ? PAGE_BYTES - size : i32(PAGE_BYTES).sub(size).to(I64));
 
 function empty(offset: Value): void {
     const otherSlot = offset.and(TLB_BYTES - TLB_SLOT_BYTES).xor(TLB_SLOT_BYTES);
-    slotAt(offset).tag.set(
+    const tag = pin(
         otherSlot
             .shl(PAGE_SHIFT - Math.log2(TLB_SLOT_BYTES))
             .to(I64)
             .neg(),
     );
+    slotAt(offset).tag.set(tag);
+    when(offset.aboveOrEqual(Access.Fetch * TLB_BYTES), () => guardAt(offset).tag.set(tag));
 }
 
 function forEachSlot(start: Value, count: number, action: (offset: Value) => void): void {
@@ -90,6 +112,7 @@ const localSlots = scratch(4);
 
 /** Empties the slots of pages that are not global. */
 export const flushLocal = helper("flushLocal", [], undefined, () => {
+    countFlush();
     const left = variable(localSlots);
     repeatWhile(left, () => {
         left.set(left.sub(4));
@@ -99,14 +122,16 @@ export const flushLocal = helper("flushLocal", [], undefined, () => {
 });
 
 export const flushAll = helper("flushAll", [], undefined, () => {
+    countFlush();
     forEachSlot(i32(0), TLB_COUNT * TLB_SLOTS, empty);
     fillBytes(LARGE_PAGES, 0, LARGE_PAGE_CLASSES);
     localSlots.set(0);
 });
 
-export const flushFetches = helper("flushFetches", [], undefined, () =>
-    forEachSlot(i32(Access.Fetch * TLB_BYTES), (TLB_COUNT - Access.Fetch) * TLB_SLOTS, empty),
-);
+export const flushFetches = helper("flushFetches", [], undefined, () => {
+    countFlush();
+    forEachSlot(i32(Access.Fetch * TLB_BYTES), (TLB_COUNT - Access.Fetch) * TLB_SLOTS, empty);
+});
 
 /** Empties the slots for writes to pages for which `isProtected` holds. It gets an address in linear memory. */
 export function flushWrites(isProtected: (page: Value) => Value): void {
@@ -131,6 +156,7 @@ export const largePageMark = (address: Value): Cell =>
     );
 
 export const flushPage = helper("flushPage", [I64], undefined, address => {
+    countFlush();
     const offset = pin(slotOffset(address));
     for (let tlb = 0; tlb < TLB_COUNT; tlb++) empty(offset.add(tlb * TLB_BYTES));
     leaveIf(largePageMark(address).isZero());

@@ -1,16 +1,7 @@
 /** Turns functions into modules, and links them with the functions that they call. */
-import {
-    buildFunction,
-    callOf,
-    perform,
-    pin,
-    type FunctionBody,
-    type Indexes,
-    type Place,
-    type Signature,
-} from "./statements";
+import { encodeModule, indexIn, signatureIndexes } from "./module";
+import { buildFunction, callOf, perform, pin, type Indexes, type Place, type Signature } from "./statements";
 import type { Operand, Type, Value } from "./value";
-import { Writer } from "./writer";
 
 export interface Source extends Signature {
     /** Shown in profiles. */
@@ -21,7 +12,7 @@ export interface Source extends Signature {
 }
 
 /** Written in TypeScript. An i64 arrives as a bigint. */
-interface HostSource extends Signature {
+export interface HostSource extends Signature {
     run: (host: never, ...args: never[]) => unknown;
 }
 
@@ -47,6 +38,12 @@ function callable(source: Source | HostSource): Callable {
 export const helper = (name: string, params: Type[], result: Type | undefined, body: Source["body"]): Callable =>
     callable({ name, params, result, body });
 
+/** Allows the helper to use `callIndirect`. */
+export function withTable(callable: Callable): Callable {
+    Object.assign(callable.source, { usesTable: true });
+    return callable;
+}
+
 /** A helper without effects: its call is an ordinary value, which is evaluated only if it is used. */
 export function pureHelper(name: string, params: Type[], result: Type, body: Source["body"]): Callable {
     const source = { name, params, result, body };
@@ -56,26 +53,6 @@ export function pureHelper(name: string, params: Type[], result: Type, body: Sou
 /** `run` gets the linker's host before its arguments. */
 export const hostFunction = (params: Type[], result: Type | undefined, run: HostSource["run"]): Callable =>
     callable({ params, result, run });
-
-const enum Section {
-    Custom,
-    Type,
-    Import,
-    Function,
-    Export = 7,
-    Code = 10,
-}
-
-const enum External {
-    Function,
-    Table,
-    Memory,
-}
-
-const MAGIC_AND_VERSION = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
-const [FUNCTION_TYPE, FUNCREF, FUNCTION_NAMES] = [0x60, 0x70, 1];
-
-const out = new Writer();
 
 export class Linker {
     readonly #linked = new Map<Signature, Compiled>();
@@ -96,103 +73,32 @@ export class Linker {
         return linked;
     }
 
+    /** `imports`: all but the memory and the table. */
+    instantiate(module: WebAssembly.Module, imports: WebAssembly.ModuleImports): WebAssembly.Instance {
+        return new WebAssembly.Instance(module, { cpu: { ...imports, memory: this.memory, table: this.table } });
+    }
+
     /** Makes one module. `bytes` is its size. */
     compile(sources: readonly Source[]): { functions: Compiled[]; bytes: number } {
         const callees: Signature[] = [];
-        const signatures: Signature[] = [];
+        const signatures = signatureIndexes();
         const indexes: Indexes = {
             ofCallee: callee => indexIn(callees, callee, other => other === callee),
-            ofSignature: signature => indexIn(signatures, signature, other => isSame(other, signature)),
+            ofSignature: signatures.indexOf,
         };
-        const bodies = sources.map(source => buildFunction(source, indexes, source.body));
-        const bytes = encodeModule(sources, bodies, callees, signatures, indexes);
+        const bytes = encodeModule({
+            functions: sources.map(source => ({ ...source, ...buildFunction(source, indexes, source.body) })),
+            imports: callees.map((callee, index) => [String(index), callee]),
+            signatures,
+            usesTable: sources.some(source => source.usesTable),
+            exports: [...sources.keys()],
+        });
         // before the callees are linked, which reuses the buffer
         const module = new WebAssembly.Module(bytes);
-        const imports: WebAssembly.ModuleImports = { memory: this.memory, table: this.table };
-        callees.forEach((callee, index) => (imports[index] = this.link(callee as Source)));
-        const { exports } = new WebAssembly.Instance(module, { cpu: imports });
+        const { exports } = this.instantiate(
+            module,
+            Object.fromEntries(callees.map((callee, index) => [index, this.link(callee as Source)])),
+        );
         return { functions: sources.map((_, index) => exports[index] as Compiled), bytes: bytes.length };
     }
-}
-
-function indexIn<Item>(items: Item[], item: Item, matches: (other: Item) => boolean): number {
-    const index = items.findIndex(matches);
-    return index < 0 ? items.push(item) - 1 : index;
-}
-
-const isSame = (one: Signature, other: Signature): boolean =>
-    one.result === other.result &&
-    one.params.length === other.params.length &&
-    one.params.every((type, index) => type === other.params[index]);
-
-function encodeModule(
-    sources: readonly Source[],
-    bodies: readonly FunctionBody[],
-    callees: readonly Signature[],
-    signatures: readonly Signature[],
-    indexes: Indexes,
-): Uint8Array<ArrayBuffer> {
-    const section = (id: number, content: () => void): void => {
-        out.byte(id);
-        out.sized(content);
-    };
-    const imported = (name: string, description: number[]): void => {
-        out.name("cpu");
-        out.name(name);
-        out.append(description);
-    };
-    const calleeTypes = callees.map(callee => indexes.ofSignature(callee));
-    const ownTypes = sources.map(source => indexes.ofSignature(source));
-    const usesTable = sources.some(source => source.usesTable);
-
-    out.length = 0;
-    out.append(MAGIC_AND_VERSION);
-    section(Section.Type, () =>
-        out.vector(signatures, ({ params, result }) =>
-            out.append([FUNCTION_TYPE, params.length, ...params, ...(result ? [1, result] : [0])]),
-        ),
-    );
-    section(Section.Import, () => {
-        out.unsigned(callees.length + (usesTable ? 2 : 1));
-        calleeTypes.forEach((type, index) => imported(String(index), [External.Function, type]));
-        imported("memory", [External.Memory, 0, 1]);
-        if (usesTable) imported("table", [External.Table, FUNCREF, 0, 1]);
-    });
-    section(Section.Function, () => out.vector(ownTypes, type => out.unsigned(type)));
-    section(Section.Export, () =>
-        out.vector(sources, (_, index) => {
-            out.name(String(index));
-            out.byte(External.Function);
-            out.unsigned(callees.length + index);
-        }),
-    );
-    section(Section.Custom, () => {
-        out.name("metadata.code.branch_hint");
-        out.vector(bodies, ({ hints }, index) => {
-            out.unsigned(callees.length + index);
-            out.unsigned(hints.length / 2);
-            for (let at = 0; at < hints.length; at += 2) {
-                out.unsigned(hints[at]!);
-                out.byte(1);
-                out.byte(hints[at + 1]!);
-            }
-        });
-    });
-    section(Section.Code, () =>
-        out.vector(bodies, ({ bytes }) => {
-            out.unsigned(bytes.length);
-            out.append(bytes);
-        }),
-    );
-    if (sources[0]?.name)
-        section(Section.Custom, () => {
-            out.name("name");
-            section(FUNCTION_NAMES, () =>
-                out.vector(sources, ({ name = "" }, index) => {
-                    out.unsigned(callees.length + index);
-                    out.name(name);
-                }),
-            );
-        });
-    return out.bytes.subarray(0, out.length);
 }

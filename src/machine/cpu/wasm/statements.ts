@@ -23,6 +23,17 @@ export interface Label {
     depth: number;
 }
 
+/** Follows a function's accesses to fixed addresses, so that it can serve some of them from locals. */
+export interface Tracker {
+    /** Returns what to emit for the load. A provisional one may yet be taken back. */
+    load(value: Value, isProvisional: boolean): Value;
+    /** It must `emit` the value, or one that equals it. */
+    store(cell: Cell, value: Value, emit: (value: Value) => void): void;
+    pin(local: Value, value: Value): void;
+    /** `body` may be skipped or left early. `isDetached`: it can also be reached from code that is not written yet. */
+    nest(body: () => void, isDetached: boolean): void;
+}
+
 export type Likelihood = "likely" | "unlikely";
 
 const enum Op {
@@ -38,6 +49,8 @@ const enum Op {
     Return,
     Call,
     CallIndirect,
+    TailCall,
+    TailCallIndirect,
     LocalGet = 0x20,
     LocalSet,
     LocalTee,
@@ -56,6 +69,10 @@ let localTypes: Type[];
 /** For each type, the locals that `pin` and `variable` hand out, and how many of them are in use. */
 let temporaries: { locals: number[]; used: number }[];
 let depth: number;
+/** As `depth`, without that of `exitIf`: what follows an exit is not conditional for the code that goes on. */
+let nesting: number;
+let tracker: Tracker | undefined;
+let isProvisional = false;
 let hints: number[];
 /** In pairs: the start and end of what `provisionally` has written since the last `keepProvisional`. */
 let provisional: number[] = [];
@@ -73,6 +90,7 @@ export function buildFunction(
     localTypes = [...params];
     temporaries = Array.from({ length: I32 - V128 + 1 }, () => ({ locals: [], used: 0 }));
     [code.length, header.length, depth, hints, provisional, assignment.end] = [0, 0, 0, [], [], -1];
+    [nesting, tracker] = [0, undefined];
     const value = body(...params.map((type, index) => new Local(type, index)));
     if (value) emit(value);
     else if (result) code.byte(Op.Unreachable);
@@ -86,6 +104,14 @@ export function buildFunction(
     return { bytes: header.bytes.slice(0, header.length), hints };
 }
 
+/** For the rest of the function. */
+export function track(chosen: Tracker): void {
+    tracker = chosen;
+}
+
+/** How many blocks, loops and conditions are open. */
+export const nestingDepth = (): number => nesting;
+
 function emitOpcode(opcode: number): void {
     if (opcode <= 0xff) return code.byte(opcode);
     code.byte(opcode >> 8);
@@ -97,7 +123,9 @@ function emitOffset(offset: number): void {
     code.unsigned(offset);
 }
 
-function emit(value: Value): void {
+function emit(given: Value): void {
+    const isTracked = tracker && given.kind === Immediate.Offset && given.operands[0] === ZERO;
+    const value = isTracked ? tracker!.load(given, isProvisional) : given;
     if (assignment.end === code.length && value instanceof Local && assignment.local === value.immediate) {
         code.bytes[assignment.at] = Op.LocalTee;
         assignment.end = -1;
@@ -147,6 +175,18 @@ class Local extends Place {
     }
 }
 
+/** `value`, which is also assigned to the local when it is evaluated. */
+export const assigning = (local: Place, value: Value): Value =>
+    new Value(local.type, Op.LocalTee, [value], Immediate.Index, local.immediate);
+
+/** The same load, which the tracker does not see. */
+export const untracked = ({ type, opcode, kind, immediate }: Value): Value =>
+    new Value(type, opcode, [i32(0)], kind, immediate);
+
+/** Of a load from a fixed address; undefined for any other value. */
+export const addressLoaded = ({ kind, operands, immediate }: Value): number | undefined =>
+    kind === Immediate.Offset && operands[0] === ZERO ? immediate : undefined;
+
 /** `size` bytes of linear memory. A store takes the low bytes of its value. */
 export class Cell extends Place {
     constructor(
@@ -165,7 +205,9 @@ export class Cell extends Place {
 
     set(value: Operand): void {
         emit(this.operands[0]!);
-        emit(coerce(this.type, value).to(this.type));
+        const stored = coerce(this.type, value).to(this.type);
+        if (tracker && this.operands[0] === ZERO) tracker.store(this, stored, emit);
+        else emit(stored);
         emitOpcode(STORES[this.size]!);
         emitOffset(this.immediate);
     }
@@ -194,6 +236,7 @@ export function pin(value: Value): Value {
     if (value.isConstant || value.extra === PINNED) return value;
     const local = new Local(value.type, temporary(value.type), PINNED);
     local.set(value);
+    tracker?.pin(local, value);
     return local;
 }
 
@@ -209,7 +252,9 @@ export function releaseTemporaries(): void {
 export function provisionally(statements: () => void): void {
     const start = code.length;
     assignment.end = -1;
+    isProvisional = true;
     statements();
+    isProvisional = false;
     assignment.end = -1;
     provisional.push(start, code.length);
 }
@@ -236,17 +281,21 @@ function nested(opcode: Op, body: (label: Label) => void, likelihood?: Likelihoo
     control(opcode, likelihood);
     code.byte(NO_RESULT);
     const label = { depth: ++depth };
-    withExits(() => body(label));
+    nesting++;
+    tracked(() => withExits(() => body(label)), opcode === Op.Loop);
+    nesting--;
     depth--;
     control(Op.End);
 }
+
+const tracked = (body: () => void, isDetached: boolean): void => (tracker ? tracker.nest(body, isDetached) : body());
 
 function withExits(body: () => void): void {
     const outer = exits.length;
     body();
     while (exits.length > outer) {
         control(Op.Else);
-        exits.pop()!();
+        tracked(exits.pop()!, true);
         depth--;
         control(Op.End);
     }
@@ -269,7 +318,7 @@ export function either(condition: Value, then: () => void, otherwise: () => void
     if (condition.isConstant) return condition.immediate ? then() : otherwise();
     emit(condition);
     const branches = (): void => {
-        withExits(then);
+        tracked(() => withExits(then), false);
         control(Op.Else);
         otherwise();
     };
@@ -349,6 +398,19 @@ export const callIndirect = (signature: Required<Signature>, index: Value, ...ar
         indexes.ofSignature(signature),
         0,
     ]);
+
+/** Leaves the function for another with the same result. Safari has this since 18.2. */
+export function tailCall(callee: Signature, args: readonly Operand[]): void {
+    const { type, operands, kind } = callOf(callee, args);
+    keepProvisional();
+    emit(new Value(type, Op.TailCall, operands, kind, 0, callee));
+}
+
+export function tailCallIndirect(signature: Required<Signature>, index: Value, ...args: Value[]): void {
+    const { type, operands, kind, extra } = callIndirect(signature, index, ...args);
+    keepProvisional();
+    emit(new Value(type, Op.TailCallIndirect, operands, kind, 0, extra));
+}
 
 /** The ranges may overlap. */
 export function copyBytes(to: Operand, from: Operand, count: Operand): void {

@@ -2,6 +2,7 @@
  * Puts our CPU in the place of v86's, whose devices stay. It replaces the functions through which those devices interrupt
  * and reach memory, and adds to the state that v86 saves.
  */
+import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { Cpu } from "../../cpu/cpu";
 import type { Bus } from "../../cpu/host";
@@ -67,6 +68,7 @@ export class X86_64Processor implements Processor {
     constructor(
         private readonly pc: V86Cpu,
         private readonly events: ProcessorEvents,
+        records = false,
     ) {
         this.#ram = { start: pc.mem8.byteOffset, bytes: pc.mem8.length };
         this.#pic = new Pic(isHigh => this.cpu.requestInterrupt(isHigh));
@@ -77,7 +79,13 @@ export class X86_64Processor implements Processor {
             timestamp: () => this.#timestamp(),
             onUnknownInstruction: events.onUnknownInstruction,
         };
-        this.cpu = new Cpu({ memory: pc.wasm_memory, ram: this.#ram, bus: this.#bus });
+        this.cpu = new Cpu({
+            memory: pc.wasm_memory,
+            ram: this.#ram,
+            bus: this.#bus,
+            hashPage: bytes => bytesToHex(sha256(bytes)),
+            records,
+        });
         this.#devices = new Devices(pc, {
             read: (address, count) => this.#bytes(address, count),
             write: (address, count) => this.#bytesToWrite(address, count),

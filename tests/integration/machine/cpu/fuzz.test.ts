@@ -117,7 +117,7 @@ function cpuSeconds(): number {
 }
 
 test(
-    "a guest of random bytes stays inside its RAM, and runs alike interpreted and translated",
+    "a guest of random bytes stays inside its RAM, and runs alike interpreted, translated and linked",
     { timeout: 0 },
     async ({ annotate, onTestFinished }) => {
         // RDRAND
@@ -137,8 +137,9 @@ test(
             });
             counts.starts += ends.length;
             counts.compared += ends.filter(Boolean).length;
-            translator.machine.cpu.forgetCode();
-            for (let pass = 0; pass < 3; pass++) {
+            translator.machine.forgetCode();
+            for (let pass = 0; pass < 5; pass++) {
+                if (pass === 3) translator.machine.link(counts.guests % 3 === 0 ? Infinity : 1);
                 translator.load(guest);
                 for (const [index, expected] of ends.entries()) {
                     // translated code counts its instructions only roughly
@@ -174,6 +175,8 @@ test(
         );
         expect(failures).toEqual([]);
         expect(counts.compared).toBeGreaterThan(0.4 * counts.starts);
+        // the others run too little, or keep overwriting their code
+        expect(translator.machine.links).toBeGreaterThan(0.4 * counts.guests);
         expect(instructions - interpreted).toBeGreaterThan(counts.starts);
     },
 );

@@ -4,7 +4,7 @@ import { differences, observe } from "./case";
 import { buildHostCpu } from "./host";
 import { Random, SEEDS } from "./random";
 import { definedParts, instructionCase, runsOnHost } from "./single-instruction";
-import { BothWays } from "./test-machine";
+import { AllWays } from "./test-machine";
 
 const CASES_PER_DEFINITION = 3 * SEEDS;
 /** Set it to run only the mnemonics that match. */
@@ -18,10 +18,10 @@ describe.each([
     { code: "32-bit", long: false },
 ])("every instruction in $code code", ({ long }) => {
     test(
-        `has the same outcome interpreted, translated${host ? " and on this computer's CPU" : ""}`,
+        `has the same outcome interpreted, translated, linked${host ? " and on this computer's CPU" : ""}`,
         { timeout: 0 },
         () => {
-            const ours = new BothWays();
+            const ours = new AllWays();
             const failures: string[] = [];
             let completed = 0;
             const definitions = DEFINITIONS.filter(
@@ -59,7 +59,8 @@ describe.each([
             expect(failures).toEqual([]);
             // most cases reach the INT3 after their instruction, and most of those as translated code
             expect(completed).toBeGreaterThan(0.6 * definitions.length * CASES_PER_DEFINITION);
-            expect(ours.translatedCases).toBeGreaterThan(0.4 * completed);
+            expect(ours.wholly.translated).toBeGreaterThan(0.4 * completed);
+            expect(ours.wholly.linked).toBeGreaterThan(0.4 * completed);
         },
     );
 });

@@ -23,7 +23,7 @@ describe.each([
     { code: "32-bit", long: false },
 ])("a random program in $code code", ({ long }) => {
     test(
-        `has the same outcome interpreted, translated${host ? " and on this computer's CPU" : ""}`,
+        `has the same outcome interpreted, translated, linked${host ? " and on this computer's CPU" : ""}`,
         { timeout: 0 },
         () => {
             const interpreter = new TestMachine({ tuning: INTERPRETED });
@@ -44,14 +44,17 @@ describe.each([
                     expect(differences(expected!, actual!), `interpreted: ${code}`).toEqual([]);
                 });
                 for (const machine of translators) {
-                    machine.cpu.forgetCode();
-                    for (const index of [0, 0, 1, 0, 1]) {
+                    machine.forgetCode();
+                    // the first machine links only the first input's paths, and the second both, with fewer hot ones
+                    const linksAt = machine === translators[0] ? 2 : 5;
+                    for (const [run, index] of [0, 0, 1, 0, 1, 0, 1].entries()) {
+                        if (run === linksAt) machine.link(linksAt === 2 ? 1 : 20);
                         const input = inputs[index]!;
                         const found = differences(
                             observe(input, interpreted[index]!),
                             observe(input, machine.run(input)),
                         );
-                        expect(found, `translated: ${code}`).toEqual([]);
+                        expect(found, `${run < linksAt ? "translated" : "linked"}: ${code}`).toEqual([]);
                     }
                 }
                 ends[interpreted[0]!.vector === 3 ? "completed" : "faulted"]++;
@@ -61,6 +64,7 @@ describe.each([
             expect(ends.completed).toBeGreaterThan(0.6 * PROGRAMS);
             expect(ends.faulted).toBeGreaterThan(0.03 * PROGRAMS);
             for (const { cpu } of translators) expect(cpu.interpreted).toBeLessThan(0.5 * cpu.instructions);
+            for (const { links } of translators) expect(links).toBeGreaterThan(0.8 * PROGRAMS);
         },
     );
 });

@@ -1,4 +1,4 @@
-/** Runs a few lines of assembly in any mode, interpreted and translated, until the first exception. */
+/** Runs a few lines of assembly in any mode, interpreted, translated and linked, until the first exception. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -193,12 +193,14 @@ const inMode =
         const code = assembly(source, mode);
         const [interpreter, translator] = (machines ??= [new ScenarioMachine(INTERPRETED), new ScenarioMachine(EAGER)]);
         const end = interpreter.run(code, mode, setup);
-        translator.machine.cpu.forgetCode();
+        translator.machine.forgetCode();
         for (let run = 0; run < 4; run++) expectSameEnd(translator.run(code, mode, setup), end);
+        translator.machine.link();
+        for (let run = 0; run < 2; run++) expectSameEnd(translator.run(code, mode, setup), end);
         return end;
     };
 
-/** Each fails unless translated code ends as the interpreter does. */
+/** Each fails unless translated and linked code end as the interpreter does. */
 export const [inKernel, inUser, in32Bits] = [inMode(Mode.Kernel), inMode(Mode.User), inMode(Mode.Compatibility)];
 
 /** Points a gate at kernel code in the arena. `type`: the descriptor's sixth byte; `stack`: its IST field. */

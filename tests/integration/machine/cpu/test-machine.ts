@@ -1,7 +1,9 @@
 /** Our CPU with the least that long mode needs around it: page tables, descriptors, and a handler that halts. */
+import { createHash } from "node:crypto";
 import { Cpu, type CpuOptions, type CpuState, type Tuning } from "../../../../src/machine/cpu/cpu";
 import type { Bus } from "../../../../src/machine/cpu/host";
 import { TABLE_AREA } from "../../../../src/machine/cpu/layout";
+import { link } from "../../../../src/machine/cpu/linking/link";
 import { Mode } from "../../../../src/machine/cpu/state";
 import { ARENA, ARENA_BYTES, arenaOf, DATA, GS_BASE, PAGE, READ_ONLY, XSAVE, type Case, type Outcome } from "./case";
 
@@ -53,19 +55,47 @@ const QUIET_BUS: Bus = {
     onUnknownInstruction: () => undefined,
 };
 
+const hashPage = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
+
 export type MachineOptions = Partial<Pick<CpuOptions, "tuning" | "budget" | "ram">> & { bus?: Partial<Bus> };
 
 export class TestMachine {
     readonly memory: WebAssembly.Memory;
     readonly ram: Buffer;
     readonly cpu: Cpu;
+    /** How many modules it has linked. */
+    links = 0;
+    #module: WebAssembly.Module | undefined;
 
     constructor({ bus, ram = RAM, ...options }: MachineOptions = {}) {
         const bytes = Math.max(TABLE_AREA.end, ram.start + ram.bytes + PAGE);
         this.memory = new WebAssembly.Memory({ initial: Math.ceil(bytes / 65_536) });
         this.ram = Buffer.from(this.memory.buffer, ram.start, ram.bytes);
-        this.cpu = new Cpu({ memory: this.memory, ram, bus: { ...QUIET_BUS, ...bus }, ...options });
+        this.cpu = new Cpu({
+            memory: this.memory,
+            ram,
+            bus: { ...QUIET_BUS, ...bus },
+            hashPage,
+            records: true,
+            ...options,
+        });
         this.writeTables();
+    }
+
+    /** Replaces all translations with one module of what has run. `hot`: from how many runs on code gets the fastest form. */
+    link(hot = 1): void {
+        const linked = link(this.cpu.takeRecording(), { linked: 1, cold: 1, hot, resumed: 1 });
+        this.forgetCode();
+        if (!linked) return;
+        this.cpu.install((this.#module = new WebAssembly.Module(linked.module)));
+        this.links++;
+    }
+
+    /** With the module, and what was recorded. */
+    forgetCode(): void {
+        if (this.#module) this.cpu.uninstall(this.#module);
+        this.cpu.forgetCode();
+        this.cpu.takeRecording();
     }
 
     writeTables(): void {
@@ -204,20 +234,25 @@ function xsaveOf(state: CpuState): Buffer {
     return xsave;
 }
 
-/** Runs each case interpreted, while it is being translated, and translated. */
-export class BothWays {
+/** Runs each case interpreted, while it is being translated, translated, and linked. */
+export class AllWays {
     readonly machine = new TestMachine({ tuning: EAGER });
-    /** The cases whose last run interpreted nothing but the final INT3 and its handler. */
-    translatedCases = 0;
+    /** The cases whose last translated run, or linked run, interpreted nothing but the final INT3 and its handler. */
+    readonly wholly = { translated: 0, linked: 0 };
     readonly #interpreter = new TestMachine({ tuning: INTERPRETED });
 
     run(test: Case): { interpreted: Outcome; translated: Outcome[] } {
-        const { cpu } = this.machine;
-        cpu.forgetCode();
-        const translated = [this.machine.run(test), this.machine.run(test)];
-        cpu.interpreted = 0;
-        translated.push(this.machine.run(test));
-        if (cpu.interpreted === 2 && translated.at(-1)!.vector === 3) this.translatedCases++;
+        const { machine } = this;
+        const counted = (way: keyof AllWays["wholly"]): Outcome => {
+            machine.cpu.interpreted = 0;
+            const outcome = machine.run(test);
+            if (machine.cpu.interpreted === 2 && outcome.vector === 3) this.wholly[way]++;
+            return outcome;
+        };
+        machine.forgetCode();
+        const translated = [machine.run(test), machine.run(test), counted("translated")];
+        machine.link(machine.links % 3 === 0 ? Infinity : 1);
+        translated.push(counted("linked"));
         return { interpreted: this.#interpreter.run(test), translated };
     }
 }

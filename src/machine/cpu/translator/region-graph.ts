@@ -3,32 +3,24 @@
  * indirect jumps, returns and other regions.
  * Orders them for WebAssembly's structured control flow.
  */
-import type { Fields } from "../decoder/record";
-import { Flow, type Definition } from "../instruction";
+import type { Decoded } from "../decoder/read-instruction";
+import { Flow } from "../instruction";
 import { PAGE_BYTES } from "../layout";
 
 /** Instructions. Engines optimise a function as a whole, in more than linear time. */
 const REGION_SIZE_LIMIT = 200;
 
-export interface Decoded {
-    definition: Definition;
-    form: number;
-    fields: Fields;
-    length: number;
-}
-
 /** Offsets are within the page. */
 export interface PageReader {
     /** Undefined for an instruction that only the interpreter can run. */
     decode(offset: number): Decoded | undefined;
-    /** How often it has been interpreted, up to a limit. */
+    /** How often it has run, or in the quick tier been interpreted, up to a limit. */
     runs(offset: number): number;
     isCold(offset: number): boolean;
     isEntry(offset: number): boolean;
-    isTranslated(offset: number): boolean;
-    /** The address of the profile. With an offset added, it is a key. */
-    profile: number;
 }
+
+export const isInPage = (offset: number): boolean => offset >= 0 && offset < PAGE_BYTES;
 
 export interface Edge {
     /** It may lie outside the page. */
@@ -50,7 +42,7 @@ export interface Node extends Decoded {
     merges: Node[];
 }
 
-function successors({ definition, fields, length }: Decoded, offset: number): number[] {
+export function successors({ definition, fields, length }: Decoded, offset: number): number[] {
     const next = offset + length;
     switch (definition.flow) {
         case Flow.Next:
@@ -73,7 +65,7 @@ export function buildRegion(page: PageReader, entry: number): Node[] {
     const postorder: Node[] = [];
     function visit(offset: number): Node | undefined {
         const known = nodes.get(offset);
-        if (known || offset < 0 || offset >= PAGE_BYTES || nodes.size >= REGION_SIZE_LIMIT) return known;
+        if (known || !isInPage(offset) || nodes.size >= REGION_SIZE_LIMIT) return known;
         if (offset !== entry && (page.isCold(offset) || page.isEntry(offset))) return undefined;
         const instruction = page.decode(offset);
         if (!instruction) return undefined;
