@@ -49,6 +49,8 @@ export interface MachineOptions {
     pointsFolder?: string;
     /** Appended to the kernel's command line on a cold boot. */
     commandLine?: string;
+    /** Whether the CPU counts what runs, for the linker. By default it does only in a browser. */
+    records?: boolean;
     /** Each line of the guest's kernel log (serial 0). */
     onKernelLog?: (line: string) => void;
 }
@@ -88,6 +90,8 @@ export interface MachineStatistics {
     instructions: number;
     /** The pieces of translated code that the CPU holds. */
     translations: number;
+    /** The linked modules that it has: a shipped one by its name, others by their hash. */
+    modules: string[];
     /** Bytes fetched: in total, and for disk chunks alone. */
     fetchedBytes: number;
     diskChunksFetched: number;
@@ -123,6 +127,11 @@ export interface Tuning {
      * later and while it is idle. Before that, the start needs the network.
      */
     prefetch(): void;
+    /**
+     * Loads the linked modules of the system and of these container images. From then on, others are loaded when their
+     * programs run. Never rejects: the guest runs without them.
+     */
+    loadModules(images: readonly string[]): Promise<void>;
     statistics(): Promise<MachineStatistics>;
 }
 

@@ -90,6 +90,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             page,
             setClock,
         });
+        await guest.machine.tuning?.loadModules([]);
         if (mirror && mirrorBefore === "catalogue") {
             await guest.engineReady();
             await renamePreloadedImages(guest.agent, signal);

@@ -2,6 +2,7 @@
  * A built VM image: a folder whose `image.json` names every other file by its content. `vm-images` builds it; the
  * machine reads it, over HTTP in the browser and from disk under Node.
  */
+import type { ModuleSummary } from "../cpu/linking/summary";
 
 /**
  * A file of the image. `path` is relative to `image.json`; it names the content, so the file may be cached for ever.
@@ -25,6 +26,21 @@ export interface LeftOutChunks {
     ranges: [number, number][];
     /** The blocks in them that are no file's content, each after its number; deflated. */
     blocks: ImageFile;
+}
+
+/** Code that the build has compiled ahead of time: see docs/reference/linked-modules.md. */
+export interface ShippedModule extends ModuleSummary {
+    name: string;
+    /** See shipped-module.ts. */
+    file: ImageFile;
+    /** The size of each frame in the file. */
+    frames: number[];
+    /** The version of the CPU that it fits. */
+    cpu: string;
+    /** The repositories whose programs it has. None: it is the system's, which every machine loads. */
+    images: string[];
+    /** The pack that has those images. */
+    pack: string;
 }
 
 /** The format of image.json and of the files it names. */
@@ -76,6 +92,8 @@ export interface ImageManifest {
     };
     /** The packs that it has, each with a hash of its content. An image from before there were packs has them all. */
     packs?: { name: string; id: string; bytes: number }[];
+    /** They fit any base, as far as it has the same programs. */
+    modules?: ShippedModule[];
     /** When the base was built. */
     builtAt: string;
     /** Where clusters run, if the image has it: see bare-base.ts. Its files are in the same folders. */
@@ -83,7 +101,7 @@ export interface ImageManifest {
 }
 
 /** The fields that describe a base. */
-export type BaseManifest = Omit<ImageManifest, "id" | "internet" | "packs" | "bareBase">;
+export type BaseManifest = Omit<ImageManifest, "id" | "internet" | "packs" | "modules" | "bareBase">;
 
 /** Where an image's files come from. */
 export interface ImageSource {

@@ -32,6 +32,17 @@ const base = v.object({
     builtAt: v.string(),
 });
 
+const shippedModule = v.object({
+    name: v.string(),
+    file,
+    frames: v.array(positive),
+    bytes: count,
+    cpu: v.string(),
+    images: v.array(v.string()),
+    pack: v.string(),
+    triggers: v.array(v.string()),
+});
+
 const manifest = v.object({
     ...base.entries,
     id: v.string(),
@@ -45,6 +56,7 @@ const manifest = v.object({
         hub: file,
     }),
     packs: v.optional(v.array(v.object({ name: v.string(), id: v.string(), bytes: count }))),
+    modules: v.exactOptional(v.array(shippedModule)),
     bareBase: v.optional(base),
 });
 

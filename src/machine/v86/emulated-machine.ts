@@ -1,4 +1,5 @@
 import type { Duplex } from "../../shared/bytes/duplex";
+import type { RecordedPage } from "../cpu/linking/recorder";
 import type { Checkpoints, Clock, Machine, Tuning } from "../machine";
 
 /** A machine in v86. It has every capability, and what the image builder needs to make a snapshot. */
@@ -13,4 +14,6 @@ export interface EmulatedMachine extends Required<Machine>, Checkpoints, Clock, 
      * meanwhile. `state` as in saved-state.ts, uncompressed; `disk` pairs of byte offset and block.
      */
     save(): Promise<{ state: Uint8Array; disk: { offset: number; bytes: Uint8Array }[] }>;
+    /** What the linker makes a module of. Empty without the option `records`. */
+    takeRecording(): Promise<RecordedPage[]>;
 }

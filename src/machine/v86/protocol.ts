@@ -4,6 +4,7 @@
  */
 import type { Bytes } from "../../shared/bytes/bytes";
 import type { KeptPoint, PointLabel } from "../checkpoints";
+import type { RecordedPage } from "../cpu/linking/recorder";
 import type { MachineOptions, MachineStatistics, StartedFrom, StartStage } from "../machine";
 import type { WireError } from "../wire-error";
 
@@ -18,6 +19,7 @@ export interface StartOptions {
     prepared?: string;
     bareBase?: boolean;
     commandLine: string;
+    records?: boolean;
     pointsFolder?: string;
     /** Whether anybody reads the kernel's log. */
     kernelLog: boolean;
@@ -36,6 +38,8 @@ export type ToWorker =
     | { kind: "port-consumed"; port: PortNumber; count: number }
     | { kind: "statistics"; request: number }
     | { kind: "prefetch" }
+    | { kind: "load-modules"; request: number; images: readonly string[] }
+    | { kind: "take-recording"; request: number }
     | { kind: "skip-time"; milliseconds: number }
     | { kind: "keep"; request: number; label: PointLabel }
     /** In answer to "standing"; undefined if the page cannot say it, and the point is given up. */
@@ -61,6 +65,8 @@ export type FromWorker =
     | { kind: "statistics"; request: number; statistics: MachineStatistics }
     /** The guest stands still for a point, and everything that it has sent has gone before this message. */
     | { kind: "standing"; request: number }
+    | { kind: "modules-loaded"; request: number }
+    | { kind: "recording"; request: number; recording: RecordedPage[] }
     | { kind: "kept"; request: number; point: KeptPoint }
     | { kind: "saved"; request: number; saved: SavedMachine }
     | { kind: "request-failed"; request: number; error: WireError };

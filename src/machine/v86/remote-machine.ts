@@ -15,6 +15,7 @@ import {
     workerDied,
 } from "../errors";
 import type { KeptPoint, PointLabel } from "../checkpoints";
+import type { RecordedPage } from "../cpu/linking/recorder";
 import type { Checkpoints, Clock, MachineOptions, MachineState, MachineStatistics, Tuning } from "../machine";
 import type { FromWorker, PortNumber, SavedMachine, ToWorker } from "./protocol";
 import { RemotePort } from "./remote-port";
@@ -38,10 +39,7 @@ const isMemory = (megabytes: number): boolean =>
 /** What a point may have done to a machine that was starting from it. A fresh machine starts in its place. */
 const PERHAPS_OF_POINT = new Set(["vm.worker-died", "vm.restore-failed"]);
 
-type Answer =
-    | { kind: "statistics"; statistics: MachineStatistics }
-    | { kind: "kept"; point: KeptPoint }
-    | { kind: "saved"; saved: SavedMachine };
+type Answer = Extract<FromWorker, { kind: "statistics" | "modules-loaded" | "recording" | "kept" | "saved" }>;
 
 export class RemoteMachine implements EmulatedMachine {
     readonly checkpoints: Checkpoints = this;
@@ -122,6 +120,17 @@ export class RemoteMachine implements EmulatedMachine {
         this.#link?.post({ kind: "prefetch" });
     }
 
+    async loadModules(images: readonly string[]): Promise<void> {
+        // whoever uses the machine next learns why it has ended
+        await this.#request(request => ({ kind: "load-modules", request, images })).catch(() => undefined);
+    }
+
+    async takeRecording(): Promise<RecordedPage[]> {
+        const answer = await this.#request(request => ({ kind: "take-recording", request }));
+        if (answer.kind !== "recording") throw workerDied(new Error(`"${answer.kind}" in answer to "take-recording"`));
+        return answer.recording;
+    }
+
     skipTime(milliseconds: number): void {
         this.#link?.post({ kind: "skip-time", milliseconds });
     }
@@ -165,7 +174,7 @@ export class RemoteMachine implements EmulatedMachine {
 
     #launch(): void {
         const { boot = "auto", image, memory, leastMemory, pointsFolder, commandLine = "" } = this.#options;
-        const { bareBase, onKernelLog } = this.#options;
+        const { bareBase, records, onKernelLog } = this.#options;
         try {
             const link = (this.#link = this.#open());
             const isCurrent = () => link === this.#link;
@@ -184,6 +193,7 @@ export class RemoteMachine implements EmulatedMachine {
                     prepared: this.#prepared,
                     bareBase,
                     commandLine,
+                    records,
                     kernelLog: onKernelLog !== undefined,
                 },
             });
@@ -249,6 +259,8 @@ export class RemoteMachine implements EmulatedMachine {
                 this.#post({ kind: "page-text", request: message.request, text: this.#pageText(message.request) });
                 break;
             case "statistics":
+            case "modules-loaded":
+            case "recording":
             case "kept":
             case "saved":
                 this.#take(message.request)?.resolve(message);

@@ -5,10 +5,11 @@
 import { workerName } from "../../shared/browser/profile";
 import { startWorker } from "../../shared/browser/workers";
 import type { StartWriter } from "./worker/writer-link";
+import moduleScript from "./modules/module-thread.ts?worker&url";
 import pointScript from "./worker/point-writer.ts?worker&url";
 import stateScript from "./worker/state-writer.ts?worker&url";
 
-const SCRIPTS = { point: pointScript, state: stateScript };
+const SCRIPTS = { module: moduleScript, point: pointScript, state: stateScript };
 
 export class Writers {
     readonly #running = new Set<Worker>();

@@ -1,5 +1,7 @@
 /** The machine's worker in the browser. */
 import { secureContext } from "../../../shared/browser/secure-context";
+import { browserServices } from "../modules/browser-services";
+import { giveWay } from "../modules/module-store";
 import type { FromWorker, ToWorker } from "../protocol";
 import { showLife } from "../thread-life";
 import { browserKeeping } from "./checkpoint-storage";
@@ -25,9 +27,14 @@ const states: KeptStates = {
 };
 
 const machine = new WorkerMachine({
-    post: (message: FromWorker, moved: Transferable[] = []) => self.postMessage(message, moved),
+    post(message: FromWorker, moved: Transferable[] = []) {
+        // the disk may be waiting for space
+        if (message.kind === "warning") void giveWay();
+        self.postMessage(message, moved);
+    },
     fetchFile: (url, options) => fetch(url, options),
     points: () => browserKeeping,
+    modules: browserServices,
     ...(secureContext.privateFiles && { states, openScratchFile }),
 });
 

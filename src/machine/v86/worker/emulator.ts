@@ -4,6 +4,7 @@
  */
 import { toHex, type Bytes } from "../../../shared/bytes/bytes";
 import type { DrydockError } from "../../../shared/errors";
+import type { Cpu } from "../../cpu/cpu";
 import { guestEnded, noMemory } from "../../errors";
 import { PAGE_BYTES, packState, type SavedState } from "../image/saved-state";
 import type { GuestMemory } from "../checkpoints/checkpoint-maker";
@@ -35,6 +36,8 @@ export interface EmulatorOptions {
     wasm: WebAssembly.Module;
     /** v86's own when left out. */
     cpu?: "x86-64";
+    /** As in `CpuOptions`. */
+    records?: boolean;
     /** MB */
     memory: number;
     disk: V86Disk;
@@ -82,7 +85,11 @@ export class Emulator {
         emulator.add_listener("cpu-event-halt", () => onEnd("switched off"));
         cpu.reboot_internal = () => onEnd("restarted");
         if (options.cpu) {
-            const processor = new X86_64Processor(cpu, { onEnd, onUnknownInstruction: options.onUnknownInstruction });
+            const processor = new X86_64Processor(
+                cpu,
+                { onEnd, onUnknownInstruction: options.onUnknownInstruction },
+                options.records,
+            );
             if (options.boot) processor.boot(options.boot);
             this.processor = processor;
         } else this.processor = new V86Processor(cpu);
@@ -148,6 +155,11 @@ export class Emulator {
         const devices = new Uint8Array(await this.#emulator.save_state());
         cpu.pack_memory = pack_memory;
         return devices;
+    }
+
+    /** Undefined where v86's own runs the guest. */
+    get cpu(): Cpu | undefined {
+        return this.processor instanceof X86_64Processor ? this.processor.cpu : undefined;
     }
 
     /** Where the guest's memory is. */

@@ -6,6 +6,7 @@ import { openPoints } from "../checkpoints/browser-checkpoints";
 import type { DiskPages } from "../checkpoints/disk-pages";
 import type { PointDraft } from "../checkpoints/draft";
 import type { Written } from "../checkpoints/checkpoint-store";
+import { giveWay } from "../modules/module-store";
 import { toWireError, type WireError } from "../../wire-error";
 import { serveWriter } from "./writer-link";
 
@@ -13,6 +14,7 @@ export type ToWrite = { draft: PointDraft } | { pack: Bytes } | { image: string;
 export type WriteResult = { written: Written | string | undefined } | { error: WireError };
 
 async function write(work: ToWrite): Promise<Written | string | undefined> {
+    await giveWay();
     const points = await openPoints();
     if ("draft" in work) return points.write(work.draft);
     if ("pack" in work) return points.writePack(work.pack);

@@ -28,6 +28,7 @@ import { findBase } from "../../image/find-base";
 import type { ImageManifest } from "../../image/image";
 import { ImageLoader, type FetchFile } from "../../image/loader";
 import type { Run } from "../image/saved-state";
+import { MachineModules, type ModuleServices } from "../modules/machine-modules";
 import type { KeptPoint } from "../../checkpoints";
 import type { StartedFrom } from "../../machine";
 import type { FromWorker, SavedMachine, StartOptions, ToWorker } from "../protocol";
@@ -57,6 +58,8 @@ export interface WorkerScope {
     openScratchFile?: Scratch["open"];
     /** Where points are kept, if anywhere. `folder` is an option of the machine. */
     points?(folder: string | undefined): PointKeeping | undefined;
+    /** Without them, only the site's linked modules are used. */
+    modules?: ModuleServices;
 }
 
 /** Counted from the prompt: the first answer should use as little network as possible. */
@@ -78,6 +81,8 @@ export class WorkerMachine {
     /** Bytes for the guest that came before there was one. */
     #early: Extract<ToWorker, { kind: "port-input" }>[] = [];
     #points: MachinePoints | undefined;
+    /** Once the guest runs, unless on v86's own CPU. */
+    #modules: MachineModules | undefined;
     /** The page's part of a point that is being taken. */
     #pageText = deferred<string | undefined>();
     /** Once the guest runs. */
@@ -123,6 +128,16 @@ export class WorkerMachine {
             case "prefetch":
                 this.#prefetch();
                 break;
+            case "load-modules":
+                void Promise.resolve(this.#modules?.load(message.images)).then(() =>
+                    this.#scope.post({ kind: "modules-loaded", request: message.request }),
+                );
+                break;
+            case "take-recording": {
+                const recording = this.#emulator?.cpu?.takeRecording() ?? [];
+                this.#scope.post({ kind: "recording", request: message.request, recording });
+                break;
+            }
             case "skip-time":
                 this.#emulator?.skipTime(message.milliseconds);
                 break;
@@ -283,6 +298,8 @@ export class WorkerMachine {
     async #run(from: StartedFrom, fallback: DrydockError | undefined, isOutdated = false): Promise<void> {
         if (this.#failed) return;
         await this.#emulator!.run();
+        const { cpu } = this.#emulator!;
+        this.#modules = cpu && new MachineModules(cpu, this.#loader!, this.#scope.modules);
         this.#brake = new Brake(this.#emulator!);
         this.#standstill = new Standstill(this.#brake, this.#disk!);
         for (const { port, bytes } of this.#early.splice(0)) this.#emulator!.ports.input(port, bytes);
@@ -342,6 +359,7 @@ export class WorkerMachine {
             boot,
             portsOpen: !boot,
             cpu: manifest.emulator.cpu,
+            records: options.records ?? this.#scope.modules !== undefined,
             ports: {
                 output: (port, bytes) => this.#scope.post({ kind: "port-output", port, bytes }, [bytes.buffer]),
                 accepted: (port, count) => this.#scope.post({ kind: "port-accepted", port, count }),
@@ -390,6 +408,7 @@ export class WorkerMachine {
         return {
             instructions: this.#emulator?.processor.instructions ?? 0,
             translations: this.#emulator?.processor.translations ?? 0,
+            modules: this.#modules?.installed ?? [],
             fetchedBytes: (this.#loader?.fetchedBytes ?? 0) + (this.#chunks?.fetchedBytes ?? 0),
             diskChunksFetched: this.#chunks?.fetchedChunks ?? 0,
             diskBytesWritten: this.#disk?.overlay.writtenBytes ?? 0,

@@ -6,7 +6,7 @@ declare const self: Pick<MessagePort, "postMessage" | "addEventListener">;
 /** From the VM's worker to the page. */
 export interface StartWriter {
     kind: "start-writer";
-    writer: "point" | "state";
+    writer: "module" | "point" | "state";
     /** For the writer: one request, one response. */
     work: MessagePort;
     /** The page sends why the thread has failed. Any message to the page ends the thread. */

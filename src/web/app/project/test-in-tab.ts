@@ -25,6 +25,7 @@ export async function testInTab(
     const machine = opening.createMachine(needsOf(project));
     try {
         const guest = await openGuest(machine, { internet: requests.watch(internet), signal });
+        await machine.tuning?.loadModules(project.requires.images);
         if (hasRealImages) await guest.engineReady(signal).then(() => renamePreloadedImages(guest.agent, signal));
         return await runRubric(project, files, guest, { signal, onItem, requests, withTexts: true }).finally(
             guest.close,

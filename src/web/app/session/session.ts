@@ -249,6 +249,7 @@ export class Session implements Sandbox {
             lifetime.add(this.cluster.start(guest));
             lifetime.add(this.lab.start(guest));
             await Promise.race([this.#prompted.promise, delay(PROMPT_MILLISECONDS, abort.signal)]);
+            this.#loadModules(machine, this.#lesson.lesson);
             await this.#lull.reached(LULL_MILLISECONDS, abort.signal);
             this.#calm.resolve();
             machine.tuning?.prefetch();
@@ -292,7 +293,12 @@ export class Session implements Sandbox {
         await this.#lesson.change(lesson);
         if (this.state.kind === "ready") await this.#makeWayForRealImages(await this.guest);
         if (this.inUse.state) this.inUse.set({ ...this.inUse.state, lesson: lesson.engine.state.lesson });
+        if (this.state.kind === "ready") this.#loadModules((await this.guest).machine, lesson);
         lesson.engine.checkSoon();
+    }
+
+    #loadModules({ tuning }: Machine, { engine }: GuestLesson): void {
+        void tuning?.loadModules(engine.state.lesson.requires.images);
     }
 
     /**

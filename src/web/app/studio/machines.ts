@@ -81,7 +81,9 @@ export class Machines {
             signal.addEventListener("abort", () => void machine.stop());
             try {
                 const internet = this.#native ? undefined : watch(this.#internet(memoryStorage()));
-                return await openGuest(machine, { ...options, internet, signal });
+                const guest = await openGuest(machine, { ...options, internet, signal });
+                await machine.tuning?.loadModules(lesson.requires.images);
+                return guest;
             } catch (thrown) {
                 await machine.stop();
                 throw thrown;

@@ -8,6 +8,7 @@ import { remoteMachine, runningMachine } from "./fake-worker";
 const statistics = {
     instructions: 1,
     translations: 2,
+    modules: [],
     fetchedBytes: 3,
     diskChunksFetched: 4,
     diskBytesWritten: 5,
