@@ -61,6 +61,7 @@ const allowed: Record<string, readonly string[]> = {
         "machine/guest",
         "machine/docker",
         "machine/agent",
+        "machine/cpu",
         "machine",
         "shared/node",
         "shared",

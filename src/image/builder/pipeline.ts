@@ -27,7 +27,7 @@ export interface BuildRequest {
     packs: readonly string[];
     /**
      * Any base in the cache will do, or else the one without layers. Otherwise its disk has the layers of all large images
-     * that are built, which makes their pulls fast, and it is compressed and gets its prefetch list: minutes of work.
+     * that are built, which makes their pulls fast, and it is compressed and gets its prefetch list and linked modules: minutes of work.
      */
     anyBase?: boolean;
     /** Rebuild all stages, also those of other packs in the cache. */
@@ -147,7 +147,7 @@ async function stagesFor(plan: Plan, request: Planned): Promise<{ bases: BaseSta
     const bareBase = await bareBaseFor(plan, request);
     const stages = [base.stage, ...names.map(name => plan.packs.get(name)!.stage)];
     if (bareBase) stages.push(bareBase.stage, bareBase.compressed);
-    if (!onlyAdd && !anyBase) stages.push(base.compressed, base.prefetch);
+    if (!onlyAdd && !anyBase) stages.push(base.compressed, base.prefetch, ...(await plan.modules(base.stage, names)));
     return { bases: bareBase ? [base, bareBase] : [base], stages };
 }
 
@@ -190,6 +190,7 @@ function publish(options: BuildOptions): Promise<BuiltImage> {
             packs: built.map(name => plan.packs.get(name)!.stage.folder),
             unbuilt: [...plan.packs].filter(([name]) => !built.includes(name)).map(([, { unbuilt }]) => unbuilt),
             prefetch: base.prefetch.isBuilt() ? base.prefetch.folder : undefined,
+            modules: (await plan.modules(base.stage, built)).flatMap(stage => (stage.isBuilt() ? stage.folder : [])),
         };
         const { id } = await describeImage(content);
         const folder = join(imagesFolder(), id);

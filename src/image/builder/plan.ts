@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { cacheFolder } from "../../shared/node/cache";
 import type { UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
 import { bundleImagesStage, parseImageName } from "./bundle/images";
+import { linkedStages } from "./linked/stage";
 import { BARE_BASE_IMAGES } from "./packs/bare-images";
 import { ADDED_IMAGES, CORE, packs, type Pack, type PackageIndex } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
@@ -62,6 +63,8 @@ export interface Plan {
     indexes: Readonly<Record<PackageIndex, Stage>>;
     /** The base whose disk has the layers of those of these packs that ask for it. */
     base(withPacks: readonly string[]): Promise<PlannedBase>;
+    /** The linked modules for an image with these packs. Those that are not built yet are recorded on `base`. */
+    modules(base: Stage, packs: readonly string[]): Promise<Stage[]>;
     /** For clusters: see machine/image/bare-base.ts. */
     bareBase(): Promise<BaseStages>;
 }
@@ -182,5 +185,8 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
         return { stage, disk, snapshot, compressed: compressedBaseStage(workshop, stage) };
     }
 
-    return { packs: planned, images, indexes, base, bareBase };
+    const modules = async (on: Stage, built: readonly string[]): Promise<Stage[]> =>
+        linkedStages(workshop, { base: on, programs: (await base([])).stage.key, packs: planned }, built);
+
+    return { packs: planned, images, indexes, base, modules, bareBase };
 }

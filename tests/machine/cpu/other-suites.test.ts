@@ -4,8 +4,11 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { canRunNatively } from "../../../src/machine/native/native-machine";
+import { imageVariants } from "../image-variants";
+import { linkInto, ship } from "../linking";
 import { startMachine, type StartedVm } from "../machine";
 import { copyToGuest, GO_PACKAGES, makeRoot, runInGuest, runNatively, type Architecture } from "./debian-root";
 
@@ -73,15 +76,20 @@ const GDB = [
     "continue",
 ];
 
+const variant = imageVariants();
+
 describe.runIf(canRunNatively()).each(ARCHITECTURES)("$debian programs", { timeout: 30 * 60_000 }, architecture => {
     let folder: string;
     let root: string;
+    let image: string;
     let guest: StartedVm;
+    let links = 0;
 
     beforeAll(async () => {
         folder = await mkdtemp(join(tmpdir(), "drydock-cpu-"));
         root = await makeRoot(folder, architecture);
-        guest = await startMachine();
+        image = await variant(async manifest => ({ ...manifest, modules: [] }));
+        guest = await startMachine({ image: { base: pathToFileURL(`${image}/`).href }, records: true });
         await copyToGuest(root, guest.agent);
     }, 30 * 60_000);
 
@@ -90,14 +98,25 @@ describe.runIf(canRunNatively()).each(ARCHITECTURES)("$debian programs", { timeo
         await rm(folder, { recursive: true });
     });
 
-    /** The script succeeds in both places, and what `results` matches in its output is the same. Returns that. */
+    /** Links what the guest has run since the last call, and has it use that. */
+    async function linkAndLoad(): Promise<void> {
+        const name = `run-${++links}`;
+        await ship(image, [await linkInto(image, guest.machine, name)]);
+        await guest.machine.loadModules([name]);
+        expect((await guest.machine.statistics()).modules).toContain(name);
+    }
+
+    /** The script succeeds here, in the quick tier and linked, and what `results` matches in its output is the same. Returns that. */
     async function compare(script: string, results: RegExp): Promise<string[]> {
-        const [native, emulated] = [await runNatively(root, script), await runInGuest(guest.agent, script)];
-        expect(native, "natively").toMatch(/^status 0\n$(?!.)/ms);
-        expect(emulated).toMatch(/^status 0\n$(?!.)/ms);
-        const [expected, actual] = [native, emulated].map(output => [...(output.match(results) ?? [])]);
-        expect(actual).toEqual(expected);
-        return actual!;
+        const resultsIn = (output: string, where: string): string[] => {
+            expect(output, where).toMatch(/^status 0\n$(?!.)/ms);
+            return [...(output.match(results) ?? [])];
+        };
+        const expected = resultsIn(await runNatively(root, script), "natively");
+        expect(resultsIn(await runInGuest(guest.agent, script), "translated")).toEqual(expected);
+        await linkAndLoad();
+        expect(resultsIn(await runInGuest(guest.agent, script), "linked")).toEqual(expected);
+        return expected;
     }
 
     test.each(PYTHON_TESTS)("pass CPython's test_%s", async name => {

@@ -152,11 +152,22 @@ function readManifest(source: SiteSource, text: string): ImageManifest {
     return manifest;
 }
 
-const filesOf = ({ emulator, bios, vgaBios, kernel, initrd, disk, snapshot, internet }: ImageManifest): ImageFile[] =>
+const filesOf = ({
+    emulator,
+    bios,
+    vgaBios,
+    kernel,
+    initrd,
+    disk,
+    snapshot,
+    internet,
+    modules = [],
+}: ImageManifest): ImageFile[] =>
     [
         ...[emulator.module, bios, vgaBios, kernel, initrd, disk.table, disk.leftOut?.blocks, snapshot.file],
         ...[emulator.wasm, emulator.wasm.gzip],
         ...Object.values(internet),
+        ...modules.map(({ file }) => file),
     ].filter(file => file !== undefined);
 
 const unusable = (source: SiteSource, why: string): DrydockError =>

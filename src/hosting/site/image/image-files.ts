@@ -63,11 +63,14 @@ export async function imageFiles(
         const content = await bytesOf(files.get(path)!);
         internet[name] = { path, bytes: content.byteLength, sha256: sha256(content) };
     }
+    const modules = manifest.modules?.filter(({ pack }) => packs.has(pack));
+    for (const { file } of modules ?? []) files.set(file.path, { file: join(folder, file.path) });
     const described: ImageManifest = {
         ...manifest,
         ...bases,
         internet,
         packs: manifest.packs?.filter(({ name }) => packs.has(name)),
+        ...(modules && { modules }),
     };
     const id = sha256(json({ ...described, id: unbuilt })).slice(0, 20);
     files.set("image.json", json({ ...described, id }));

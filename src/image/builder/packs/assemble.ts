@@ -7,7 +7,7 @@ import { INDEX_FORMAT } from "../../../sandbox/internet/bundle-index";
 import { UNBUILT_PATH, type UnbuiltPack } from "../../../sandbox/internet/packs/unbuilt";
 import { ChunkTable } from "../../../machine/image/chunk-table";
 import { baseIdOf } from "../../../machine/image/base";
-import type { BaseManifest, ImageFile, ImageManifest } from "../../../machine/image/image";
+import type { BaseManifest, ImageFile, ImageManifest, ShippedModule } from "../../../machine/image/image";
 import { mergeHub } from "../bundle/images";
 import { shareFolder } from "../formats/chunks";
 import { readBase } from "../stages/base";
@@ -23,7 +23,11 @@ export interface ImageContent {
     unbuilt: readonly UnbuiltPack[];
     /** Without it, a page prefetches nothing. */
     prefetch?: string | undefined;
+    modules?: readonly string[] | undefined;
 }
+
+/** In each of the folders `modules`. */
+export const MODULE_RECORD = "module.json";
 
 /** In the folder `prefetch`. */
 export const PREFETCH_LIST = "chunks.json";
@@ -48,9 +52,13 @@ export async function describeImage(content: ImageContent): Promise<Omit<ImageMa
         content.bareBase === undefined ? undefined : await describeBare(content.bareBase, content.base, prefetch);
     // the snapshot's file tells a compressed base from the same one before
     const bases = (bareBase ? [manifest, bareBase] : [manifest]).map(one => baseIdOf(one) + one.snapshot.file.sha256);
-    const id = hashOf(...bases, JSON.stringify([packs, content.unbuilt, prefetch])).slice(0, 20);
-    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...(bareBase && { bareBase }), packs };
+    const modules = await Promise.all((content.modules ?? []).map(readModule));
+    const id = hashOf(...bases, JSON.stringify([packs, content.unbuilt, prefetch, ...modules])).slice(0, 20);
+    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...(bareBase && { bareBase }), packs, modules };
 }
+
+const readModule = async (folder: string): Promise<ShippedModule> =>
+    JSON.parse(await readFile(join(folder, MODULE_RECORD), "utf8")) as ShippedModule;
 
 /** It has no list of its own, so it prefetches those of the main base's chunks that its disk has in the same place. */
 async function describeBare(folder: string, main: string, prefetch: readonly number[]): Promise<BaseManifest> {
@@ -69,6 +77,7 @@ async function tableOf(base: string): Promise<ChunkTable> {
 export async function assemble(folder: string, content: ImageContent): Promise<void> {
     for (const base of [content.base, content.bareBase].filter(one => one !== undefined))
         for (const name of ["files", "disk"]) await shareFolder(join(base, name), join(folder, name));
+    for (const module of content.modules ?? []) await shareFolder(join(module, "files"), join(folder, "files"));
     for (const pack of content.packs)
         for (const name of await readdir(join(pack, "internet"))) {
             const [from, to] = [join(pack, "internet", name), join(folder, "internet", name)];

@@ -24,6 +24,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^(bare-)?base$/, "Assembling the VM image"],
     [/^compressed-(bare-)?base$/, "Compressing the VM image"],
     [/^prefetch$/, "Listing what the first commands read"],
+    [/^linked-(.+)$/, "Compiling the $1 programs ahead of time"],
     [/^compact-.+$/, "Compacting the cluster's checkpoint"],
     [/^lesson-cluster-.+$/, "Starting the cluster for its checkpoint"],
     [/^lesson-.+$/, "Running a lesson's setup for its checkpoint"],

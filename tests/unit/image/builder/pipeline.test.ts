@@ -143,6 +143,21 @@ async function plan(workshop: Planning): Promise<Plan> {
             const stages = baseStages("", [versions["image python"] ?? "", ...layered], layered);
             return { ...stages, prefetch: stage("prefetch", [], [stages.stage], () => ({ "chunks.json": [3, 6] })) };
         },
+        modules: async () => [
+            stage("linked-system", [], [], () => ({
+                "files/system-module": "code",
+                "module.json": {
+                    name: "system",
+                    cpu: "1",
+                    images: [],
+                    pack: "core",
+                    bytes: 9,
+                    frames: [4],
+                    triggers: [],
+                    file: { path: "files/system-module", bytes: 4, sha256: "6".repeat(64) },
+                },
+            })),
+        ],
         bareBase: async () => baseStages("bare-", [], []),
     };
 }
@@ -207,7 +222,16 @@ test("--force builds everything again over an existing image, and keeps the earl
     const first = await build({ packs: ["apt"] });
     ran = [];
     const forced = await build({ packs: [], force: true });
-    expect(ran.sort()).toEqual(["apt", "base", "compressed-base", "core", "disk", "prefetch", "snapshot"]);
+    expect(ran.sort()).toEqual([
+        "apt",
+        "base",
+        "compressed-base",
+        "core",
+        "disk",
+        "linked-system",
+        "prefetch",
+        "snapshot",
+    ]);
     expect(baseOf(forced)).not.toBe(baseOf(first));
     expect(await storedIds()).toEqual([forced.id, first.id]);
 });
@@ -255,7 +279,9 @@ test("the first start's base is compressed later, and stays the same base", asyn
     const first = await quickly();
     ran = [];
     const second = await build({ packs: [] });
-    expect(ran.sort()).toEqual(["compressed-base", "prefetch"]);
+    expect(ran.sort()).toEqual(["compressed-base", "linked-system", "prefetch"]);
+    expect([first, second].map(({ manifest }) => manifest.modules!.map(({ name }) => name))).toEqual([[], ["system"]]);
+    expect(readFileSync(join(second.folder, second.manifest.modules![0]!.file.path), "utf8")).toBe("code");
     expect(baseOf(second)).toBe(baseOf(first));
     expect([first, second, await quickly("redis")].map(chunkOf)).toEqual(['"chunk"', '"small"', '"small"']);
 });
