@@ -1,12 +1,13 @@
 // @packs apt node
 /** A portable site with two lessons. No VM starts. */
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { filesBelow } from "../../src/hosting/site/files-below";
+import { parseManifest } from "../../src/machine/image/manifest";
 import { escapePlus } from "../../src/shared/domain/plus-in-paths";
 import type { PrefetchList } from "../../src/shared/domain/prefetch-list";
 import { root } from "../../src/shared/node/project";
@@ -32,6 +33,15 @@ afterAll(() => rmSync(top, { recursive: true }));
 test("it has no other lesson, no other lesson's checkpoint, and no + in a name", () => {
     expect(paths.filter(path => /^lessons\/.+\//.test(path))).toEqual(LESSONS.map(id => `lessons/${id}.json`));
     expect(paths.filter(path => /\+|^laptop\.html|^vm\/prepared\//.test(path))).toEqual([]);
+});
+
+test("it has the linked modules of its packs, and no others", () => {
+    const { modules } = parseManifest(readFileSync(join(out, "vm/image.json"), "utf8"));
+    expect(modules!.map(({ name }) => name)).toEqual(expect.arrayContaining(["system", "python"]));
+    expect(modules!.map(({ name }) => name)).not.toContain("postgres");
+    expect(paths.filter(path => path.endsWith("-module.zst")).sort()).toEqual(
+        modules!.map(({ file }) => `vm/${file.path}`).sort(),
+    );
 });
 
 test("its own server lists for prefetching only files that it has", async () => {

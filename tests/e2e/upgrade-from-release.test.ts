@@ -1,4 +1,4 @@
-/** A container that was started with release 1.1.0, whose VM ran on v86's 32-bit CPU. It needs the clone's history. */
+/** Containers that were started with earlier releases. It needs the clone's history. */
 // @module-tag slow
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -12,13 +12,12 @@ import { root } from "../../src/shared/node/project";
 import { step } from "../browser/step";
 import { UpgradedSite } from "./upgraded-site";
 
-const RELEASE = "b8e76a11";
 /** Milliseconds, with the release's build. */
 const TIMEOUT = 3_600_000;
 
 /** Builds the release's page and image from its own sources, once for each cache. */
-async function buildRelease(): Promise<{ dist: string; image: string }> {
-    const folder = join(cacheFolder(), `release-${RELEASE}`);
+async function buildRelease(commit: string): Promise<{ dist: string; image: string }> {
+    const folder = join(cacheFolder(), `release-${commit}`);
     const [source, cache] = [join(folder, "source"), join(folder, "cache")];
     const [dist, current] = [join(source, "dist"), join(cache, "images/current")];
     // Vitest's variables would make Vite build for tests
@@ -28,13 +27,36 @@ async function buildRelease(): Promise<{ dist: string; image: string }> {
         promisify(execFile)("bash", ["-eo", "pipefail", "-c", script, root], { cwd: source, env, maxBuffer: Infinity });
     await mkdir(source, { recursive: true });
     if (!existsSync(join(dist, "index.html")))
-        await run(`git -C "$0" archive ${RELEASE} | tar -x; npm ci --ignore-scripts; npx vite build`);
+        await run(`git -C "$0" archive ${commit} | tar -x; npm ci --ignore-scripts; npx vite build`);
     if (!existsSync(current)) await run("node src/cli/bootstrap.mjs image build core");
     return { dist, image: join(cache, "images", (await readFile(current, "utf8")).trim()) };
 }
 
+test("a container of release 1.2.0 runs on in this one, with its linked modules", { timeout: TIMEOUT }, async () => {
+    const release = await buildRelease("239c03a3");
+    const site = await UpgradedSite.open();
+    onTestFinished(() => site.close());
+    const { page, student } = site;
+    await student.open(await site.serve(release.image, [], release.dist), "containers/lifecycle");
+    await student.type("docker run -d --name clock --tmpfs /ram busybox sleep 10000");
+    await student.type("docker exec clock sh -c 'echo only in memory >/ram/note'");
+    await site.save("before the upgrade");
+
+    await site.serve((await currentImage()).folder, [release.image]);
+    const optimising = page.waitForEvent("worker", {
+        predicate: one => one.url().includes("module-thread"),
+        timeout: 0,
+    });
+    await site.reload();
+    await optimising;
+    await site.containerRuns("upgraded");
+    await site.prints("docker exec clock cat /ram/note", "only in memory");
+    await site.prints("docker run --rm busybox expr 6 '*' 7", "42");
+});
+
+// its VM ran on v86's 32-bit CPU
 test("a container of release 1.1.0 runs on in this one", { timeout: TIMEOUT }, async () => {
-    const release = await buildRelease();
+    const release = await buildRelease("b8e76a11");
     const site = await UpgradedSite.open();
     onTestFinished(() => site.close());
     const { page, student } = site;

@@ -106,6 +106,18 @@ function publish(id: string, changes: Changes = {}): string {
         snapshot: { ...usual.snapshot, file: { path: "snapshot.zst", ...whole } },
         internet: { python: index, debian: index, node: index, go: index, hub: index },
         packs: [{ name: "core", id: "1", bytes: 1 }],
+        modules: [
+            {
+                name: "system",
+                file: file("linked"),
+                frames: [6],
+                bytes: 9,
+                cpu: "1",
+                images: [],
+                pack: "core",
+                triggers: [],
+            },
+        ],
     };
     changes.manifest?.(manifest);
     file(changes.packageAt ?? PACKAGE, PACKAGE);
@@ -142,6 +154,7 @@ test.each(["", "/", "/index.html#/images/flask", "a folder"])("takes the image a
     expect(await currentImage()).toMatchObject({ id: FIRST, folder: image.folder });
     expect(readFileSync(join(image.folder, "snapshot.zst"), "utf8")).toBe("the first half, the second half");
     expect(readFileSync(join(image.folder, PACKAGE), "utf8")).toBe(PACKAGE);
+    expect(readFileSync(join(image.folder, image.manifest.modules![0]!.file.path), "utf8")).toBe("linked");
     for (const path of ["bases", "index.html", "snapshot.zst.parts", SECOND_HALF.slice(3)])
         expect(existsSync(join(image.folder, path)), path).toBe(false);
 });

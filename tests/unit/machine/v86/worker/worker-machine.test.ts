@@ -109,6 +109,7 @@ describe("the machine in its thread", () => {
                 request: 7,
                 statistics: {
                     instructions: 0,
+                    modules: [],
                     translations: 0,
                     fetchedBytes: 0,
                     diskChunksFetched: 0,

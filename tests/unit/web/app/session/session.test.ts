@@ -141,6 +141,20 @@ describe("session", () => {
         expect(kinds()).toEqual(["emulator", "snapshot", "agent", "files", "ready", "ready"]);
     });
 
+    test("asks for the lesson's linked modules only after the prompt", async () => {
+        const requires = { ...makeLesson([]).requires, images: ["redis:8"] };
+        const { machines, guests, run, shell, shells, states } = await makeSession({}, { requires });
+        const asked = () => machines[0]!.worker.of("load-modules");
+        run();
+        await vi.waitFor(() => expect(states.at(-1)).toMatchObject({ kind: "ready" }));
+        guests[0]!.engine.resolve();
+        await vi.waitFor(() => expect(states.at(-1)).toMatchObject({ docker: true }));
+        expect(asked()).toEqual([]);
+        await shell();
+        shells[0]!.events.emit({ kind: "prompt" });
+        await vi.waitFor(() => expect(asked()).toMatchObject([{ images: ["redis:8"] }]));
+    });
+
     test("tells why the snapshot was not used", async () => {
         const { machines, states } = await makeSession();
         machines[0]!.worker.say({ kind: "running", from: "cold", fallback: wire("vm.memory-differs") });
