@@ -27,6 +27,8 @@ export const packsSeconds = (names: readonly string[], built: readonly string[])
 const { first, stages } = BUILD_SECONDS;
 const baseSeconds = stages.disk! + first.snapshot! + stages["compressed-base"]!;
 
+const modulesSeconds = stages["linked-system"]! + stages["linked-python"]! + stages["linked-node"]!;
+
 const bareBaseSeconds = (image: BuiltImage | undefined): number => (image?.manifest.bareBase ? 0 : baseSeconds);
 
 /** undefined: the stage is not a cluster's setup. */
@@ -40,6 +42,6 @@ export function checkpointSeconds(kind: LargeKind, image: BuiltImage | undefined
     return packs + bareBaseSeconds(image) + CLUSTERS[kind].setupSeconds;
 }
 
-/** For a base with the layers of large images, and Swarm, the longest of the other checkpoints. */
+/** For a base with the layers of large images, the linked modules, and Swarm, the longest of the other checkpoints. */
 export const speedUpSeconds = (image: BuiltImage | undefined): number =>
-    baseSeconds + stages.prefetch! + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds;
+    baseSeconds + stages.prefetch! + modulesSeconds + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds;
