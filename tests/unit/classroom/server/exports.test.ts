@@ -93,7 +93,7 @@ describe("the hand-ins of a class", () => {
     });
 
     test("hold each student's seed, passes with their origin, transcript and files", async () => {
-        const room = await openClass();
+        const room = await openClass({ countsUnverified: false });
         const ada = await join(room, "../Ada B.");
         const origin = "f".repeat(16);
         const progress = progressIn(REPAIR, {}, { passed: { shop: { at: 1, attempts: 1, origin } } });
@@ -147,7 +147,7 @@ describe("the hand-ins of a class", () => {
     });
 
     test("hold the longest recording of each VM, and only the newest ones", async () => {
-        const room = await openClass();
+        const room = await openClass({ countsUnverified: false });
         const { client, view } = await join(room, "Ada");
         const send = (...times: number[]) =>
             client.call("recording", { lesson: REPAIR, recording: recording(view.seed, ...times) });
