@@ -58,7 +58,8 @@ export function releaseMarks(
     const counts = { released: 0, waiting: 0, notDue: 0 };
     for (const team of teams.values()) {
         const state = readiness(room, lesson, team);
-        if (!released || (state === "ready" && !retested.has(team.members[0]!))) setReleased(room, team, released, staff);
+        if (!released || (state === "ready" && !retested.has(team.members[0]!)))
+            setReleased(room, team, released, staff);
         const size = team.members.length;
         if (isTeamReleased(db, team)) counts.released += size;
         else if (state !== "empty") {
