@@ -281,7 +281,7 @@ test("the first start's base is compressed later, and stays the same base", asyn
     const second = await build({ packs: [] });
     expect(ran.sort()).toEqual(["compressed-base", "linked-system", "prefetch"]);
     expect([first, second].map(({ manifest }) => manifest.modules!.map(({ name }) => name))).toEqual([[], ["system"]]);
-    expect(readFileSync(join(second.folder, second.manifest.modules![0]!.file.path), "utf8")).toBe("code");
+    expect(readFileSync(join(second.folder, second.manifest.modules![0]!.file.path), "utf8")).toBe('"code"');
     expect(baseOf(second)).toBe(baseOf(first));
     expect([first, second, await quickly("redis")].map(chunkOf)).toEqual(['"chunk"', '"small"', '"small"']);
 });
