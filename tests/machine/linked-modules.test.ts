@@ -7,7 +7,7 @@ import { imageVariants } from "./image-variants";
 import { linkInto, ship } from "./linking";
 import { startMachine, type StartedVm } from "./machine";
 
-const AWK = ["busybox", "awk", 'BEGIN { for (n = 1; n <= 20000; n++) sum += sqrt(n * n) / 4; printf "%.2f", sum }'];
+const AWK = ["awk", 'BEGIN { for (n = 1; n <= 20000; n++) sum += sqrt(n * n) / 4; printf "%.2f", sum }'];
 const SUM = "50002500.00";
 
 const variant = imageVariants();
