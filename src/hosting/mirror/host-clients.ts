@@ -76,6 +76,13 @@ export const hostClients: HostClients = {
         return { url: addresses.find(address => /^https?:\/\/[^/]+\/debian$/.test(address)) ?? addresses[0]! };
     },
 
+    async "debian-security"() {
+        const sources = await ask("apt-get", "indextargets", "--no-release-info", "--format", "$(REPO_URI)");
+        const url = /^https?:\S+\/debian-security\/?$/m.exec(sources)?.[0];
+        if (url === undefined) throw new Error("apt has no source for Debian's security updates");
+        return { url };
+    },
+
     async images() {
         for (const file of ["/etc/docker/daemon.json", join(homedir(), ".docker/daemon.json")]) {
             const text = existsSync(file) ? await readFile(file, "utf8") : "{}";

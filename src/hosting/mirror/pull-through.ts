@@ -33,7 +33,7 @@ export interface PullThrough extends Mirror {
     close(): void;
 }
 
-const packageKinds = { npm, pypi, go, maven, debian, alpine, ubuntu };
+const packageKinds = { npm, pypi, go, maven, debian, "debian-security": debian, alpine, ubuntu };
 
 const resolverOf = (kind: Kind, source: Source): Resolver => (isImageKind(kind) ? images : packageKinds[kind])(source);
 
@@ -57,7 +57,9 @@ export async function openPullThrough(options: PullThroughOptions): Promise<Pull
 
     const file = async (path: string): Promise<string> => {
         const all = path.split("/");
-        const [name, ...parts] = all[0] === "images" && isOtherRegistry(all[1]) ? all.slice(1) : all;
+        // frozen projects have stored these paths, whose second part is the kind
+        const isNested = /^debian\/debian(-security)?\//.test(path) || (all[0] === "images" && isOtherRegistry(all[1]));
+        const [name, ...parts] = isNested ? all.slice(1) : all;
         const kind = KINDS.find(one => one === name);
         // no path may leave the upstream's folder, whatever its kind accepts
         const isPlain = parts.every(part => /^[\w@:!.+~-]+$/.test(part) && !/^\.+$/.test(part));

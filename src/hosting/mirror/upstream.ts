@@ -9,7 +9,17 @@ import { Reachability } from "./reachable";
 
 /** "images" is Docker Hub. */
 const IMAGE_KINDS = ["images", ...OTHER_REGISTRIES] as const;
-export const KINDS = ["npm", "pypi", "go", "maven", "debian", "alpine", "ubuntu", ...IMAGE_KINDS] as const;
+export const KINDS = [
+    "npm",
+    "pypi",
+    "go",
+    "maven",
+    "debian",
+    "debian-security",
+    "alpine",
+    "ubuntu",
+    ...IMAGE_KINDS,
+] as const;
 export type Kind = (typeof KINDS)[number];
 
 export const isImageKind = (kind: Kind): kind is (typeof IMAGE_KINDS)[number] => IMAGE_KINDS.some(one => one === kind);

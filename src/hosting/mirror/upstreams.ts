@@ -36,6 +36,12 @@ export function upstreamChooser(
             if (from[kind] === undefined && !(await chooser("images")).upstream)
                 return { words: `off, as images is. ${advice}` };
             configured = { url: isOtherRegistry(kind) ? PUBLIC_REGISTRIES[kind].url : PUBLIC_ARCHIVES[kind] };
+        } else if (kind === "debian-security") {
+            const main = (await chooser("debian")).upstream;
+            if (from[kind] === undefined && !main) return { words: `off, as debian is. ${advice}` };
+            // whoever names a mirror does not expect apt's hosts to be contacted
+            if (from.debian === undefined) configured = await clients[kind]().catch(() => undefined);
+            configured ??= main && securityArchiveBeside(main);
         }
         // asked even if the address is given, for the names that are private
         else configured = await clients[kind]().catch(() => undefined);
@@ -65,6 +71,13 @@ export function upstreamChooser(
         return { upstream, words: `${url} (${remark})` };
     }
     return chooser;
+}
+
+/** Many mirrors have it there, but Debian does not require that. */
+function securityArchiveBeside(main: Upstream): Upstream {
+    const url = new URL(main.url);
+    url.pathname = url.pathname.replace(/\/$/, "-security/");
+    return { url: url.href };
 }
 
 /** `lines`: for the terminal, one for each kind. */

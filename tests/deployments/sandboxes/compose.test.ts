@@ -24,7 +24,7 @@ describe.runIf(canRunNatively())("the server's image", () => {
     test("it runs without root, and has no development tools and none of this computer's settings", async () => {
         const { docker, ref } = await withServerImage();
         const sh = (script: string) => docker("run", "--rm", "--network=none", "--entrypoint=sh", ref, "-ec", script);
-        expect(await sh("id -un; drydock --version; echo xz | xz | xz -d")).toBe(`drydock\n${projectVersion()}\nxz\n`);
+        expect(await sh("id -un; drydock --version")).toBe(`drydock\n${projectVersion()}\n`);
         const wanted = /(\.npmrc|pip\.conf|^\/etc\/apt\/|\/drydock\/node_modules\/(vite|tsx)\/)$/;
         const filter = `fs.readFileSync(0, "utf8").split("\\n").filter(path => /${wanted.source}/.test(path)).join()`;
         expect(await sh(`tar -cvf /dev/null /etc /opt /usr | node -p '${filter}'`)).toBe(

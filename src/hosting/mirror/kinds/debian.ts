@@ -1,29 +1,22 @@
 /**
- * "debian/…" and "debian-security/…": Debian's archive, unchanged, so that apt can check Debian's signature. The mirror
- * follows the hashes from InRelease through the lists to each package.
+ * "dists/…" and "pool/…" of Debian's main or security archive, unchanged, so that apt can check Debian's signature. The
+ * mirror follows the hashes from InRelease through the lists to each package.
  */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { pipeline } from "node:stream";
-import { createGunzip } from "node:zlib";
-import { DrydockError } from "../../../shared/errors";
+import { decompress } from "../../../image/builder/formats/compression";
 import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
 import { isMissing, notMirrored } from "../../../sandbox/internet/mirror/mirror";
+import { DrydockError } from "../../../shared/errors";
 import { noSuchFile, textContent, type Resolver, type Source } from "../source";
 
 export function debian(source: Source): Resolver {
     const { client } = source;
     /** A package's path does not say which suite lists it: those that apt has asked for are searched, the latest first. */
-    const suites = new Set([`debian-security/dists/${SUITE}-security`, `debian/dists/${SUITE}`]);
-
-    /** The security archive lies beside the main one. */
-    const addressOf = (path: string) => client.upstream.url.slice(0, -1) + path.slice("debian".length);
+    const suites = new Set([client.kind === "debian-security" ? `dists/${SUITE}-security` : `dists/${SUITE}`]);
 
     const release = (suite: string) =>
         source.changing(`${suite}/InRelease`, async () => {
-            const { body } = await client.get(addressOf(`${suite}/InRelease`));
+            const { body } = await client.get(`${suite}/InRelease`);
             const check = async (file: string) => {
                 if (!/^Origin: Debian( Backports)?$/m.test(await readFile(file, "utf8")))
                     throw notMirrored("The mirror serves only Debian's own archive, and its upstream is another.");
@@ -38,22 +31,20 @@ export function debian(source: Source): Resolver {
     };
 
     const byHash = (path: string, sha256: string) =>
-        source.fixed(sha256, () => source.verified(addressOf(path), "sha256", sha256));
+        source.fixed(sha256, () => source.verified(path, "sha256", sha256));
 
     /** A file with a line "<path> <sha256>" for each package; undefined if the suite has no such list. */
     const packagesOf = async (suite: string, component: string, port: string): Promise<string | undefined> => {
         const hashes = await hashesOf(suite);
-        // gzip first: xz needs a program
-        for (const packing of ["gz", "xz"]) {
+        // xz first: it is the one that apt has fetched
+        for (const packing of ["xz", "gz"]) {
             const name = `${component}/binary-${port}/Packages.${packing}`;
             const sha256 = hashes.get(name);
             if (!sha256) continue;
             const table = await unlessMissing(
-                source.fixed(`packages ${sha256}`, async () => {
-                    const list = await byHash(`${suite}/${name}`, sha256);
-                    const text = packing === "gz" ? gunzip(list) : unxz(list);
-                    return textContent(await tableOf(text));
-                }),
+                source.fixed(`packages ${sha256}`, async () =>
+                    textContent(await tableOf(await byHash(`${suite}/${name}`, sha256))),
+                ),
             );
             if (table) return table;
         }
@@ -62,7 +53,7 @@ export function debian(source: Source): Resolver {
 
     return async path => {
         if (!/^[\w.+~/-]+$/.test(path)) throw noSuchFile();
-        const [, suite, name] = /^(debian(?:-security)?\/dists\/[a-z-]+)\/(.+)$/.exec(path) ?? [];
+        const [, suite, name] = /^(dists\/[a-z-]+)\/(.+)$/.exec(path) ?? [];
         if (suite && name === "InRelease") {
             const file = await release(suite);
             suites.delete(suite);
@@ -75,19 +66,17 @@ export function debian(source: Source): Resolver {
             if (!sha256) throw noSuchFile();
             return byHash(path, sha256);
         }
-        const [, archive, file, component] =
-            /^(debian(?:-security)?)\/(pool\/(?:updates\/)?([a-z-]+)\/.+\.deb)$/.exec(path) ?? [];
-        if (!file || !component) throw noSuchFile();
+        const component = /^pool\/(?:updates\/)?([a-z-]+)\/.+\.deb$/.exec(path)?.[1];
+        if (!component) throw noSuchFile();
         // a package for "all" is in the list of each architecture
-        const port = file.endsWith("_i386.deb") ? "i386" : ARCHITECTURE;
+        const port = path.endsWith("_i386.deb") ? "i386" : ARCHITECTURE;
         return source.fixed(path, async () => {
-            for (const one of [...suites].reverse().filter(one => one.startsWith(`${archive}/`))) {
+            for (const one of [...suites].reverse()) {
                 const table = await unlessMissing(packagesOf(one, component, port));
                 const lines = table === undefined ? Buffer.alloc(0) : await readFile(table);
-                const at = lines.indexOf(`\n${file} `);
-                const start = at + file.length + 2;
-                if (at >= 0)
-                    return source.verified(addressOf(path), "sha256", lines.toString("ascii", start, start + 64));
+                const at = lines.indexOf(`\n${path} `);
+                const start = at + path.length + 2;
+                if (at >= 0) return source.verified(path, "sha256", lines.toString("ascii", start, start + 64));
             }
             throw notMirrored(`No list of Debian for ${port} has this file. Run apt-get update.`);
         });
@@ -104,47 +93,28 @@ const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
 const MAX_LIST_BYTES = 256 << 20;
 const MAX_STANZA_BYTES = 1 << 20;
 
-/** The list has over 50 MB, so it is read in pieces. */
-async function tableOf(packages: AsyncIterable<Buffer>): Promise<string> {
-    const pieces: Buffer[] = [];
-    const add = (stanzas: string[]) => {
-        const field = (stanza: string, pattern: RegExp) => pattern.exec(stanza)?.[1] ?? "";
-        const lines = stanzas
-            .filter(one => one.includes("Filename: "))
-            .map(one => `\n${field(one, /^Filename: (\S+)$/m)} ${field(one, /^SHA256: (\S+)$/m)}`);
-        pieces.push(Buffer.from(lines.join("")));
-    };
-    let [rest, bytes] = ["", 0];
-    for await (const chunk of packages) {
-        const stanzas = (rest + chunk.toString("latin1")).split("\n\n");
-        rest = stanzas.pop()!;
-        bytes += chunk.length;
-        if (bytes > MAX_LIST_BYTES || rest.length > MAX_STANZA_BYTES)
-            throw new DrydockError(
-                "mirror.unreadable",
-                "The upstream's list of Debian's packages is too large to be genuine.",
-                "Whoever runs the server must check its Debian mirror.",
-            );
-        add(stanzas);
+const unusable = (cause?: unknown): DrydockError =>
+    new DrydockError(
+        "mirror.unreadable",
+        "The upstream's list of Debian's packages is damaged, or too large to be genuine.",
+        "Whoever runs the server must check its Debian mirror.",
+        { cause },
+    );
+
+/** A list has over 50 MB, so only one stanza at a time becomes a string. */
+async function tableOf(file: string): Promise<string> {
+    const list = await decompress(await readFile(file), MAX_LIST_BYTES).catch((thrown: unknown) => {
+        throw unusable(thrown);
+    });
+    const lines: string[] = [];
+    for (let start = 0; start < list.length;) {
+        const blank = list.indexOf("\n\n", start);
+        const end = blank < 0 ? list.length : blank;
+        if (end - start > MAX_STANZA_BYTES) throw unusable();
+        const stanza = list.toString("latin1", start, end);
+        const [path, sha256] = [/^Filename: (\S+)$/m, /^SHA256: (\S+)$/m].map(field => field.exec(stanza)?.[1]);
+        if (path && sha256) lines.push(`\n${path} ${sha256}`);
+        start = end + 2;
     }
-    add([rest]);
-    return Buffer.concat(pieces).toString();
-}
-
-/** Unlike `pipe`, this closes the file when the reader stops early. An error reaches the reader through the stream. */
-const gunzip = (file: string): AsyncIterable<Buffer> =>
-    pipeline(createReadStream(file), createGunzip(), () => undefined);
-
-async function* unxz(file: string): AsyncGenerator<Buffer> {
-    const xz = spawn("xz", ["--decompress", "--stdout", file], { stdio: ["ignore", "pipe", "ignore"] });
-    const ended = once(xz, "close").catch((thrown: unknown) => [thrown]);
-    yield* xz.stdout as AsyncIterable<Buffer>;
-    const [status] = (await ended) as unknown[];
-    if (status !== 0)
-        throw new DrydockError(
-            "mirror.no-xz",
-            "The mirror could not unpack a list of Debian's packages.",
-            "Whoever runs the server must install xz.",
-            { cause: status },
-        );
+    return lines.join("");
 }

@@ -12,13 +12,27 @@ const distSchema = v.object({
     shasum: v.optional(v.string()),
 });
 
+const versionSchema = v.looseObject({
+    dist: v.optional(distSchema, {}),
+    scripts: v.fallback(v.record(v.string(), v.unknown()), {}),
+});
+
 const packumentSchema = v.object({
     "dist-tags": v.optional(v.record(v.string(), v.string()), {}),
-    versions: v.optional(v.record(v.string(), v.looseObject({ dist: v.optional(distSchema, {}) })), {}),
+    versions: v.optional(v.record(v.string(), versionSchema), {}),
 });
 
 /** Everything else may hold the upstream's address, and makes the list ten times as long. */
-const FIELDS = [...INSTALL_FIELDS, "deprecated", "libc", "_hasShrinkwrap"];
+const FIELDS = [...INSTALL_FIELDS, "deprecated", "libc", "_hasShrinkwrap", "acceptDependencies", "funding"];
+
+/** npm runs install scripts only if this list announces them. Many caches send the long form, which has just `scripts`. */
+function shortForm(manifest: v.InferOutput<typeof versionSchema>): Record<string, unknown> {
+    const { preinstall, install, postinstall } = manifest.scripts;
+    return {
+        ...Object.fromEntries(FIELDS.map(field => [field, manifest[field]])),
+        ...([preinstall, install, postinstall].some(Boolean) && { hasInstallScript: true }),
+    };
+}
 
 export function npm(source: Source): Resolver {
     const { client } = source;
@@ -32,7 +46,7 @@ export function npm(source: Source): Resolver {
                 const { versions, "dist-tags": tags } = source.parse(packumentSchema, text);
                 const short = Object.entries(versions).map(([number, manifest]) => ({
                     number,
-                    fields: Object.fromEntries(FIELDS.map(field => [field, manifest[field]])),
+                    fields: shortForm(manifest),
                     dist: manifest.dist,
                 }));
                 return { tags, versions: short };

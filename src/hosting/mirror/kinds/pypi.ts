@@ -1,4 +1,4 @@
-/** "<name>/index.json", the files of a project that can run in the guest, and "<name>/<file>[.metadata]". */
+/** "<name>/index.json", a project's wheels and source archives, and "<name>/<file>[.metadata]". */
 import { Parser } from "htmlparser2";
 import * as v from "valibot";
 import type { MirroredPythonFile } from "../../../sandbox/internet/mirror/mirror";
@@ -6,7 +6,7 @@ import { noSuchFile, type Resolver, type Source } from "../source";
 
 const ACCEPT = "application/vnd.pypi.simple.v1+json, text/html;q=0.5";
 
-const USABLE = /^[\w.+!-]+(-any\.whl|linux\w*_(i686|x86_64)\.whl|\.tar\.gz|\.zip)$/;
+const DISTRIBUTION = /^[\w.+!-]+\.(whl|tar\.gz|zip)$/;
 const SHA256 = /^[0-9a-f]{64}$/;
 
 const hashes = v.object({ sha256: v.optional(v.string()) });
@@ -32,7 +32,7 @@ export function pypi(source: Source): Resolver {
         source.readList(`files ${name}`, async () => {
             const { url, text } = await source.client.text(`${name}/`, ACCEPT);
             return (text.trimStart().startsWith("{") ? fromJson(source, text) : fromHtml(text))
-                .filter(file => USABLE.test(file.filename) && SHA256.test(file.sha256))
+                .filter(file => DISTRIBUTION.test(file.filename) && SHA256.test(file.sha256))
                 .filter(file => URL.canParse(file.url, url.href))
                 .map(file => ({ ...file, url: new URL(file.url, url).href.replace(/#.*/, "") }));
         });

@@ -15,8 +15,8 @@ import { writeImageArchive, writeLayer, type HostFiles } from "./archive";
 import { installedDependencies, packageIn } from "./installed-packages";
 import { unpackedDebianStage } from "./unpacked-debian";
 
-/** The mirror runs xz, and `kubectl cp` runs tar. */
-const PACKAGES = ["nodejs", "ca-certificates", "dash", "coreutils", "git", "tar", "xz-utils"];
+/** `kubectl cp` runs tar. */
+const PACKAGES = ["nodejs", "ca-certificates", "dash", "coreutils", "git", "tar"];
 
 /** The chart names it too. */
 const USER = 10001;

@@ -10,6 +10,9 @@ import { isCataloguePip, usableWheels } from "./substitutes";
 
 const JSON_TYPE = "application/vnd.pypi.simple.v1+json";
 
+const isForOtherPlatform = (filename: string): boolean =>
+    filename.endsWith(".whl") && !/(-any|linux\w*_(i686|x86_64))\.whl$/.test(filename);
+
 /** PEP 691. */
 interface Listed {
     filename: string;
@@ -31,7 +34,10 @@ export async function pythonList(
         const own = await internet(request, tell);
         return own.status !== 404 || isMissing(found) ? own : errorResponse(request, found);
     }
-    const upstream = (await new Response(found.body).json()) as MirroredPythonFile[];
+    const all = (await new Response(found.body).json()) as MirroredPythonFile[];
+    // The lockfiles of uv and Poetry need every platform's wheels. pip would only spend time on reading them.
+    const isPip = request.headers.get("User-Agent")?.startsWith("pip/") ?? false;
+    const upstream = isPip ? all.filter(({ filename }) => !isForOtherPlatform(filename)) : all;
     const own = await internet(new Request(request.url, { headers: { Accept: JSON_TYPE }, signal: request.signal }));
     const bundled = own.ok ? ((await own.json()) as { files: Listed[] }).files : [];
     // the others are those of frozen projects, which never substitute
@@ -55,13 +61,17 @@ export async function pythonList(
  * compiler. It takes a yanked version only if that is pinned.
  */
 function merged(name: string, bundled: readonly Listed[], upstream: readonly MirroredPythonFile[]): Listed[] {
-    const wheels = [...bundled, ...upstream].filter(({ filename }) => /(?<!i686)\.whl$/.test(filename));
+    const wheels = [...bundled, ...upstream].filter(
+        ({ filename }) => /(?<!i686)\.whl$/.test(filename) && !isForOtherPlatform(filename),
+    );
     const withWheel = new Set(wheels.map(({ filename }) => versionOf(filename)));
     const known = new Set(bundled.map(({ hashes }) => hashes.sha256));
     const needsCompiler = (filename: string) =>
         bundled.length > 0 &&
-        !filename.endsWith(".whl") &&
-        !withWheel.has(/-([^-]+)\.(?:tar\.gz|zip)$/.exec(filename)?.[1] ?? "");
+        (filename.endsWith(".whl")
+            ? // or uv would lock this version with those wheels alone
+              isForOtherPlatform(filename) && !withWheel.has(versionOf(filename))
+            : !withWheel.has(/-([^-]+)\.(?:tar\.gz|zip)$/.exec(filename)?.[1] ?? ""));
     return [
         ...bundled,
         ...upstream

@@ -1,6 +1,6 @@
 /** A Debian archive with one package, as an upstream serves it. */
-import { execFileSync } from "node:child_process";
 import { gzipSync } from "node:zlib";
+import { xz } from "@napi-rs/lzma";
 import { sha256 } from "../../sandbox/internet/package-indexes/wheels";
 import type { Served } from "./upstream";
 
@@ -12,7 +12,7 @@ export function debianFiles({ origin = "Debian", packing = "gz", port = "i386", 
 > {
     const deb = DEB.replace("i386", port);
     const text = `Package: other\nFilename: pool/main/o.deb\nSHA256: ${sha256("o")}\n\nPackage: tool\nFilename: ${deb}\nSHA256: ${sha256("deb")}\n${padding}`;
-    const list = packing === "gz" ? gzipSync(text) : execFileSync("xz", { input: text });
+    const list = packing === "gz" ? gzipSync(text) : xz.compressSync(text);
     const name = `main/binary-${port}/Packages.${packing}`;
     return {
         "/debian/dists/trixie/InRelease": `Origin: ${origin}\nSHA256:\n ${sha256(list)} ${list.length} ${name}\n`,

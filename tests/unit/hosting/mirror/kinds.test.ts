@@ -4,6 +4,7 @@ import { strToU8, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { readWishes } from "../../../../src/image/builder/pins/lock";
 import { Store } from "../../../../src/shared/state/store";
+import { withDefaultIndexes } from "../../../../src/sandbox/internet/default-indexes/with-default-indexes";
 import { digestOf } from "../../../../src/sandbox/internet/hub/digest";
 import type { Bundle } from "../../../../src/sandbox/internet/internet";
 import type { Mirror } from "../../../../src/sandbox/internet/mirror/mirror";
@@ -46,6 +47,20 @@ describe("npm", () => {
         const files = { ...npmFiles("left", { "1.0.0-rc.1": "plain" }), ...npmFiles("@a/b", { "1.0.0": "scoped" }) };
         const { mirror } = await startMirror({ npm: await startUpstream(files) });
         expect(await guestOf(mirror).text(url)).toBe(content);
+    });
+
+    test("install scripts are announced, whichever form of the list the upstream sends", async () => {
+        const versions = {
+            "1.0.0": { hasInstallScript: true },
+            "2.0.0": { scripts: { postinstall: "node setup.js" } },
+            "3.0.0": { scripts: { install: "node-gyp rebuild" } },
+            "4.0.0": { scripts: { test: "node --test" } },
+            "5.0.0": { scripts: "none" },
+        };
+        const { read } = await startMirror({ npm: await startUpstream({ "/addon": JSON.stringify({ versions }) }) });
+        const list = JSON.parse(await read("npm/addon/index.json")) as { versions: Record<string, object> };
+        const announced = Object.keys(versions).filter(number => "hasInstallScript" in list.versions[number]!);
+        expect(announced).toEqual(["1.0.0", "2.0.0", "3.0.0"]);
     });
 
     test("with stand-ins on, a sqlite3 whose addon the node image lacks is withheld", async () => {
@@ -114,6 +129,24 @@ describe("PyPI", () => {
         expect(await guest.text("http://python.lab/simple/old/")).toContain(
             `<a href="/mirror/old/old-1.tar.gz#sha256=${sha256("old-1.tar.gz")}">`,
         );
+    });
+
+    test("a lockfile gets every platform's wheels, but a version with none for the guest is yanked whole", async () => {
+        const own = wheel("fast", "1.0");
+        const files = ["manylinux_2_17_x86_64", "macosx_11_0_arm64", "win_amd64"]
+            .map(tag => `fast-2.0-cp313-cp313-${tag}.whl`)
+            .concat("fast-3.0-cp313-cp313-win_amd64.whl", "fast-3.0.tar.gz");
+        const upstream = await startUpstream(pypiFiles("fast", files.map(file)));
+        const { mirror } = await startMirror({ pypi: { url: `${upstream.url}simple/` } });
+        const internet = withDefaultIndexes(guestOf(mirror, bundleOf({ fast: [own] })).internet);
+        const asUv = (url: string) =>
+            internet(new Request(url, { headers: { ...PIP.headers, "User-Agent": "uv/0.9" } }));
+        const list = (await (await asUv("https://index.example/simple/fast/")).json()) as {
+            files: Awaited<ReturnType<typeof listOf>>;
+        };
+        expect(list.files.map(({ filename }) => filename)).toEqual([own.filename, ...files]);
+        expect(list.files.filter(({ yanked }) => yanked).map(({ filename }) => filename)).toEqual(files.slice(3));
+        expect(await (await asUv(list.files[2]!.url)).text()).toBe(files[1]);
     });
 
     test("with stand-ins on, the catalogue's pip gets no release that would fail where a substitute works", async () => {
@@ -206,14 +239,25 @@ describe("Maven", () => {
 });
 
 describe("Debian", () => {
-    test("the archive passes unchanged, as far as its lists name the files", async () => {
-        const upstream = await startUpstream(debianFiles());
+    test.each(["gz", "xz"])("the archive passes unchanged, as far as its %s lists name the files", async packing => {
+        const upstream = await startUpstream(debianFiles({ packing }));
         const guest = guestOf((await startMirror({ debian: { url: `${upstream.url}debian/` } })).mirror);
         for (const [path, content] of Object.entries(upstream.files)) {
             const answer = await guest.get(`http://ftp.debian.example${path.replace("+", "%2b")}`);
             if (content === "unlisted") expect(answer.status).toBe(404);
             else expect(Buffer.from(await answer.arrayBuffer()), path).toEqual(Buffer.from(content as string));
         }
+    });
+
+    test("the security archive has an upstream of its own", async () => {
+        const files = Object.entries(debianFiles({ packing: "xz" }));
+        const main = await startUpstream();
+        const security = await startUpstream(
+            Object.fromEntries(files.map(([path, file]) => [path.replace("trixie", "trixie-security"), file])),
+        );
+        const { mirror } = await startMirror({ debian: main, "debian-security": { url: `${security.url}debian/` } });
+        expect(await guestOf(mirror).text(`http://mirror.lab/debian-security/${DEB}`)).toBe("deb");
+        expect(main.asked).toEqual([]);
     });
 
     test("a small list that expands without end is refused", async () => {

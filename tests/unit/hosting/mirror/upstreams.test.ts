@@ -52,6 +52,22 @@ test("the command line replaces an address, and private names stay private", asy
 });
 
 test.each([
+    ["apt's source", {}, true, "https://security.example/debian-security/"],
+    ["beside the main one, if apt has none", {}, false, "https://a.example/debian-security/"],
+    ["beside a named main one", { debian: "https://b.example/debian" }, true, "https://b.example/debian-security/"],
+    ["the named one", { debian: "off", "debian-security": "https://c.example/s" }, true, "https://c.example/s/"],
+    ["off with the main one", { debian: "off" }, true, undefined],
+])("Debian's security archive is %s", async (_, from, isInApt, url) => {
+    const clients = {
+        ...absent,
+        debian: async () => ({ url: "https://a.example/debian" }),
+        ...(isInApt && { "debian-security": async () => ({ url: "https://security.example/debian-security" }) }),
+    };
+    const { upstreams } = await chooseUpstreams({ from, allow: [] }, clients);
+    expect(upstreams["debian-security"]?.url).toBe(url);
+});
+
+test.each([
     [{ mirror: false, "mirror-size": "5" }, "--mirror-size needs --mirror"],
     [{ "mirror-size": "0" }, "whole number of MB"],
     [{ "mirror-size": "2GB" }, "whole number of MB"],
