@@ -11,8 +11,9 @@ import {
     type Incoming,
     type IncomingFile,
 } from "../../../course/workspace/transfer/incoming";
-import { readZip } from "../../../course/workspace/transfer/read-zip";
+import { readZip, type ZipContent } from "../../../course/workspace/transfer/read-zip";
 import { DrydockError } from "../../../shared/errors";
+import { hostLanguages } from "../../../shared/node/host-languages";
 
 /** Bytes of a zip within a folder or a zip. Most of a large one is usually node_modules. */
 const ZIP_LIMIT = 256 << 20;
@@ -48,19 +49,24 @@ const withoutLitter = (entries: readonly Incoming[]): Incoming[] =>
             !entry.path.split("/").some(part => LITTER.test(part)),
     );
 
+async function contentOf(zip: File): Promise<ZipContent> {
+    const { entries, guessed } = await readZip(zip, hostLanguages());
+    return { entries: withoutLitter(entries), guessed };
+}
+
 /** For the zip that the instructor named. Rejects as `readZip` does. */
 export const zipFileEntries = async (path: string): Promise<Incoming[]> =>
-    withoutLitter((await readZip(new File([await openAsBlob(path)], basename(path)))).entries);
+    (await contentOf(new File([await openAsBlob(path)], basename(path)))).entries;
 
 /** Rejects with "transfer.too-large", and as `readZip` does. */
-export async function zipEntries(zip: IncomingFile): Promise<Incoming[]> {
+export async function zipContent(zip: IncomingFile): Promise<ZipContent> {
     if (zip.size > ZIP_LIMIT)
         throw new DrydockError(
             "transfer.too-large",
             `${zip.path} is larger than ${ZIP_LIMIT >> 20} MB, which is the limit.`,
             "Review it by hand.",
         );
-    return withoutLitter((await readZip(new File([(await zip.read()) as Uint8Array<ArrayBuffer>], zip.path))).entries);
+    return contentOf(new File([(await zip.read()) as Uint8Array<ArrayBuffer>], zip.path));
 }
 
 /** Those in a folder, by their paths within it. `folder` is "" or ends in a slash. */

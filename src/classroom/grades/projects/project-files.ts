@@ -15,7 +15,7 @@ import { DrydockError } from "../../../shared/errors";
 import { english } from "../../../shared/i18n/translate";
 import { HAND_IN_ENDING, HAND_IN_LIMIT, readHandIn } from "../../hand-in/hand-in";
 import { ADJUSTMENTS_FILE } from "../adjustments";
-import { entriesIn, zipEntries } from "./entries";
+import { entriesIn, zipContent } from "./entries";
 
 export interface WantedProject {
     /** Whether a lesson in a hand-in is this project. */
@@ -71,7 +71,7 @@ export function commonFolder(entries: readonly Incoming[]): string {
     return above.find(folder => entries.every(({ path }) => path.startsWith(folder))) ?? "";
 }
 
-const unusable = (message: string): DrydockError =>
+export const unusable = (message: string): DrydockError =>
     new DrydockError("project.unreadable", message, "Review it by hand.");
 
 async function handedEntries(file: IncomingFile, wanted: WantedProject): Promise<Incoming[]> {
@@ -84,6 +84,16 @@ async function handedEntries(file: IncomingFile, wanted: WantedProject): Promise
         size: bytes.byteLength,
         read: () => Promise.resolve(bytes),
     }));
+}
+
+async function zipEntries(zip: IncomingFile, notes: string[]): Promise<Incoming[]> {
+    const { entries, guessed } = await zipContent(zip);
+    // the names of the folders around a project do not matter
+    const [top, isGuessed] = [commonFolder(entries), new Set(guessed)];
+    const doubtful = entries.find(({ path }) => isGuessed.has(path) && /[^ -~]/.test(path.slice(top.length)));
+    if (doubtful)
+        notes.push(`${zip.path} does not state the encoding of its names, so check those like ${doubtful.path}.`);
+    return entries;
 }
 
 /** `entries`: the oldest upload first. */
@@ -101,7 +111,7 @@ async function unwrapped(
         if (depth >= ZIP_DEPTH) throw unusable(`Its zips are nested more than ${ZIP_DEPTH} deep.`);
         if (ARCHIVE.test(last.path) && !/\.zip$/i.test(last.path))
             throw unusable(`${last.path} is not a zip. Unpack it into a folder.`);
-        const inner = ARCHIVE.test(last.path) ? await zipEntries(last) : await handedEntries(last, wanted);
+        const inner = ARCHIVE.test(last.path) ? await zipEntries(last, notes) : await handedEntries(last, wanted);
         const project = await unwrapped(
             inner.toSorted((one, other) => inNaturalOrder(one.path, other.path)),
             wanted,

@@ -7,8 +7,8 @@ import { readingsOf, type Submitter } from "../submissions/lms-names";
 import { submittersAmong } from "../submissions/submitter";
 import type { MarkedCommit } from "../submissions/submissions";
 import { withOwnNames } from "./canvas-names";
-import { entriesIn, zipEntries } from "./entries";
-import { commonFolder, isDocument, rootsOf, type WantedProject } from "./project-files";
+import { entriesIn, zipContent } from "./entries";
+import { commonFolder, isDocument, rootsOf, unusable, type WantedProject } from "./project-files";
 
 export interface Upload {
     /** From a list, which may have two students of one name. */
@@ -58,7 +58,12 @@ function fromLms(files: readonly { entry: Incoming; submitter: Submitter }[], wa
         return {
             path: own.length === 1 ? entry.path : attempt,
             submitter,
-            entries: async () => (submitter.lms === "canvas" ? withOwnNames(entries, wanted) : entries),
+            async entries() {
+                if (submitter.lms !== "canvas") return entries;
+                if (submitter.upload === undefined)
+                    throw unusable(`It is a link or a text, not files: open ${entry.path}.`);
+                return withOwnNames(entries, wanted);
+            },
         };
     });
 }
@@ -82,7 +87,8 @@ async function holdsSubmissions(entries: readonly Incoming[], wanted: WantedProj
     let projects = 0;
     for (const entry of packages) {
         // an archive that cannot be read may be the project's data
-        if (entry.kind === "file" && hasProject(await zipEntries(entry).catch(() => []))) projects++;
+        const content = entry.kind === "file" ? await zipContent(entry).catch(() => undefined) : undefined;
+        if (content && hasProject(content.entries)) projects++;
         if (projects > 1) return true;
     }
     return false;

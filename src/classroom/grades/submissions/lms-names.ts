@@ -63,11 +63,14 @@ function englishTime(text: string): number {
 /** "lab_2026_10_12" and "lab_12_10_2026", which look like Canvas's names. */
 const DATED = /^[^_]*_(20\d\d_\d\d?_\d\d?|\d\d?_\d\d?_20\d\d)(?!\d)/;
 
-/** "doejane_LATE_1234_567890_name", or "LATE_anon_x7Kq2_567890_name" if marking is anonymous. */
+/**
+ * "doejane_LATE_1234_567890_name", or "LATE_anon_x7Kq2_567890_name" if marking is anonymous. A submitted URL or text
+ * has no upload: "doejane_1234_link.html".
+ */
 function canvas(part: string): LmsName | undefined {
     const found =
-        /^()(late_)?(anon_[a-z\d]{5})_([1-9]\d*)_(?=.)/i.exec(part) ??
-        /^([^_]*)_(late_)?([1-9]\d*)_([1-9]\d*)_(?=.)/i.exec(part);
+        /^()(late_)?(anon_[a-z\d]{5})_(?:([1-9]\d*)_(?=.)|(?=(?:link|text)\.html$))/i.exec(part) ??
+        /^([^_]*)_(late_)?([1-9]\d*)_(?:([1-9]\d*)_(?=.)|(?=(?:link|text)\.html$))/i.exec(part);
     if (!found || DATED.test(part)) return undefined;
     const [all, letters, late, lmsId = "", upload] = found;
     return {
@@ -75,7 +78,7 @@ function canvas(part: string): LmsName | undefined {
         lmsId,
         ...(letters && { letters }),
         ...(/^anon/i.test(lmsId) && { anonymous: true }),
-        upload: Number(upload),
+        ...(upload && { upload: Number(upload) }),
         ...(late && { late: true }),
         length: all.length,
     };

@@ -2,6 +2,7 @@
 import { buffer } from "node:stream/consumers";
 import yauzl, { type Options } from "yauzl";
 import { zipName } from "../../../shared/bytes/zip-name";
+import { hostLanguages } from "../../../shared/node/host-languages";
 
 export interface ZipEntry {
     /** With "/" between its parts. */
@@ -26,7 +27,7 @@ export async function* zipEntries(source: ZipSource): AsyncGenerator<ZipEntry> {
         : yauzl.fromBufferPromise(source.bytes, OPTIONS));
     try {
         for await (const entry of zip.eachEntry()) {
-            const { name } = zipName(entry.fileName as unknown as Buffer);
+            const { name } = zipName(entry.fileName as unknown as Buffer, hostLanguages());
             const read = async () => {
                 if (entry.isEncrypted()) throw new Error("it is protected by a password");
                 return buffer(await zip.openReadStreamPromise(entry));

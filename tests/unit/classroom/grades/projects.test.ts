@@ -9,6 +9,7 @@ import { decodeText, encodeText } from "../../../../src/shared/bytes/bytes";
 import { commit, git, projectCourse, rightFiles, writeFiles } from "../../../class/project-course";
 import { temporaryFolder } from "../server/test-class";
 import { reuseOwnCourse } from "../../authoring/cached-course";
+import { overwritten } from "../../course/workspace/transfer/zips";
 import { tested } from "./fake-tests";
 import { asRoot, below, grade, serveGit, zip, type Files } from "./project-grading";
 
@@ -270,6 +271,27 @@ test.for<[Files, string[]]>([
     const uploads = Object.entries(files).map(([name, text], at) => [`ahoada_11_${501 + at}_${name}`, text]);
     await grade(writeFiles(temporaryFolder(), Object.fromEntries(uploads)));
     expect(tested).toEqual([names]);
+});
+
+test("a link or a text in Canvas is its student's, and is left for review", async () => {
+    const files = { "ahoada_11_501_site.zip": zip(rightFiles), "boben_LATE_12_link.html": "", "cocy_13_text.html": "" };
+    const roster = join(writeFiles(temporaryFolder(), { "r.csv": "Name\nAda Aho\nBen Bo\nCy Co\n" }), "r.csv");
+    const { students, ignored } = await grade(downloaded(files), undefined, "--roster", roster);
+    expect([ignored, tested]).toEqual([[], [PATHS]]);
+    expect(students.map(({ name }) => name)).toEqual(["Ada Aho", "Ben Bo", "Cy Co"]);
+    expect(JSON.stringify(students[1])).toContain("a link or a text, not files: open boben_LATE_12_link.html");
+    expect(students[2]!.total).toBeNull();
+});
+
+test("names from a Chinese Windows are read, with a remark where a project's file has one", async () => {
+    const inGbk = (files: Files) => overwritten(zip(files), "@@@@", [0xd7, 0xf7, 0xd2, 0xb5]);
+    const files = { "Ada.zip": inGbk({ ...rightFiles, "@@@@.md": "" }), "Ben.zip": inGbk(below("@@@@/", asRoot)) };
+    const { students } = await grade(writeFiles(temporaryFolder(), files));
+    expect(tested.flat()).toContain("作业.md");
+    expect(students.map(({ problems }) => problems.filter(one => one.includes("encoding")))).toEqual([
+        ["Ada.zip does not state the encoding of its names, so check those like 作业.md."],
+        [],
+    ]);
 });
 
 test("placeholders make no team, a group belongs to its section, and the ID is the roster's", async () => {

@@ -53,6 +53,19 @@ describe("names", () => {
         expect(zip).toMatchObject({ entries: [{ path: name }], guessed: guessed ? [name] : [] });
     });
 
+    test.each([
+        ["作业", [0xd7, 0xf7, 0xd2, 0xb5]],
+        ["中文", [0xd6, 0xd0, 0xce, 0xc4]],
+        ["张", [0xd5, 0xc5]],
+        ["íñ", [0xa1, 0xa4]],
+        ["n°a", [0x6e, 0xf8, 0x61]],
+        ["Übung", [0x9a, 0x62, 0x75, 0x6e, 0x67]],
+    ])("such as %s need no hint from the reader's languages", async (name, bytes) => {
+        const mark = "@".repeat(bytes.length);
+        const zip = overwritten(zipOf({ [`${mark}.txt`]: "" }), `${mark}.`, bytes);
+        expect(await texts(zip, ["en-US"])).toEqual({ [`${name}.txt`]: "" });
+    });
+
     test("in the Unicode path field count unless the entry was renamed", async () => {
         const checksumOfName = [193, 29, 194, 85];
         const extra = { 0x7075: Uint8Array.from([1, ...checksumOfName, ...encodeText("łą.txt")]) };
