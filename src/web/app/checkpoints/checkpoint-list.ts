@@ -2,6 +2,7 @@
  * What the checkpoints dialog does. Going back to a checkpoint reloads the page: there is one way into a saved VM, the
  * same as after any reload.
  */
+import { freeBytesIn } from "../../../shared/browser/free-storage";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { sameBytes } from "../../../shared/bytes/same-bytes";
 import { DrydockError } from "../../../shared/errors";
@@ -113,9 +114,9 @@ export class CheckpointList implements KeptMachines {
 
     async space(): Promise<StorageSpace> {
         const machines = await (await this.#options.points()).bytes();
-        const { usage, quota } = (await secureContext.storageEstimate?.()) ?? {};
-        const known = usage !== undefined && quota !== undefined;
-        return { machines, site: known ? { used: usage, free: quota - usage } : undefined };
+        const estimate = (await secureContext.storageEstimate?.()) ?? {};
+        const [used, free] = [estimate.usage, freeBytesIn(estimate)];
+        return { machines, site: used === undefined || free === undefined ? undefined : { used, free } };
     }
 
     get #presentId(): string {

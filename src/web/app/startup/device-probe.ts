@@ -2,11 +2,12 @@
 import { openGuest, type Guest } from "../../../machine/guest/guest";
 import type { Machine } from "../../../machine/machine";
 import { abortable, limited } from "../../../shared/async/abort";
+import { freeBytesIn, measureFreeBytes } from "../../../shared/browser/free-storage";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { DrydockError, textWithAdviceOf } from "../../../shared/errors";
 import { msg } from "../../../shared/i18n/message";
 import { deviceMemory } from "../../ui/course-pages/cluster-words";
-import type { Device, Speed } from "../../ui/device-check/device";
+import { LEAST_STORAGE, type Device, type Speed } from "../../ui/device-check/device";
 
 /** Milliseconds for the whole measurement: enough to download the VM at 2 Mbit/s. */
 const LIMIT = 180_000;
@@ -31,14 +32,14 @@ function canAllocate(megabytes: number): boolean {
 
 /** `notice`: from opening the page's storage. */
 export async function inspectDevice(sizes: readonly number[], notice: DrydockError | undefined): Promise<Device> {
-    const { quota, usage = 0 } = (await secureContext.storageEstimate?.().catch(() => undefined)) ?? {};
+    const estimate = (await secureContext.storageEstimate?.().catch(() => undefined)) ?? {};
     // from the largest down, so that only one allocation succeeds
     const largest = sizes.toSorted((one, other) => other - one).find(canAllocate) ?? 0;
     return {
         memory: deviceMemory(),
         refused: sizes.filter(size => size > largest),
         storageProblem: notice && textWithAdviceOf(notice),
-        freeStorage: quota === undefined ? undefined : Math.max(0, quota - usage),
+        freeStorage: freeBytesIn(estimate) ?? (await measureFreeBytes(LEAST_STORAGE)),
     };
 }
 

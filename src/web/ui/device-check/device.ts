@@ -2,6 +2,9 @@
 import type { Translatable } from "../../../shared/i18n/message";
 import { getContext } from "svelte";
 
+/** Bytes. Saved work in a cluster takes up to 340 MB. */
+export const LEAST_STORAGE = 500_000_000;
+
 export interface Device {
     /** In GB, rounded; undefined if the browser does not say. */
     memory: number | undefined;

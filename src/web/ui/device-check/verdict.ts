@@ -5,16 +5,13 @@ import { USUAL_MEMORY } from "../../../course/format/schema/schema";
 import { lasting, size } from "../common/format";
 import { memoryWarning } from "../course-pages/cluster-words";
 import type { LessonOnShow } from "../course-pages/course-list";
-import type { Device, Speed } from "./device";
+import { LEAST_STORAGE, type Device, type Speed } from "./device";
 
 /**
  * Milliseconds of `docker ps`, as rules of thumb: it takes 1,500 on two busy server cores, where the lessons pass.
  * Clusters have the lower limit because their nodes time out on each other.
  */
 const SLOW = { cluster: 2_000, any: 3_000 };
-
-/** Bytes. Saved work in a cluster takes up to 340 MB. */
-const LEAST_STORAGE = 500_000_000;
 
 const FITS = {
     fits: msg("Should run well"),
