@@ -2,15 +2,9 @@
 import type { Problem } from "../../course/format/lesson";
 import type { CourseFiles } from "../../course/format/read/course-files";
 import { translatedFolders } from "../../course/format/translation/folders";
-import {
-    entriesOf,
-    languageTag,
-    malformedLines,
-    mistakeIn,
-    poFiles,
-    type PoFile,
-} from "../../course/format/translation/po-files";
+import { entriesOf, malformedLines, mistakeIn, poFiles, type PoFile } from "../../course/format/translation/po-files";
 import { keyOf, sourceTexts } from "../../course/format/translation/source-texts";
+import { languageTag } from "../../shared/i18n/best-language";
 
 const UPDATE = "npm run drydock -- translate";
 

@@ -1,5 +1,5 @@
 /** `translate LANGUAGE [lesson…]`: writes the files that a translator fills in. */
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import { parseArgs } from "node:util";
 import { closest, distance } from "fastest-levenshtein";
@@ -7,15 +7,10 @@ import { chooseFrom, readCourses } from "../../authoring/course-folder";
 import { CourseFiles } from "../../course/format/read/course-files";
 import { translatedFolders } from "../../course/format/translation/folders";
 import { TRANSLATIONS } from "../../course/format/translation/paths";
-import {
-    languageTag,
-    malformedLines,
-    poFiles,
-    shownEntries,
-    updatedPo,
-} from "../../course/format/translation/po-files";
+import { malformedLines, poFiles, shownEntries, templateOf, updatedPo } from "../../course/format/translation/po-files";
 import { sourceTexts } from "../../course/format/translation/source-texts";
 import { DrydockError } from "../../shared/errors";
+import { languageTag } from "../../shared/i18n/best-language";
 import { usage } from "../../shared/node/usage";
 import type { Command } from "../command";
 
@@ -28,7 +23,7 @@ function nearest(text: string, candidates: string[]): string | undefined {
 export const translate: Command = {
     name: "translate",
     summary: "write or update the files for a translation of lessons",
-    help: `npm run drydock -- translate LANGUAGE [--course FOLDER] [lesson…]
+    help: `npm run drydock -- translate LANGUAGE [--template] [--course FOLDER] [lesson…]
 
 Writes translations/LANGUAGE.po into the folder of each lesson, of its part and of the course, and prints how much of each is
 translated. LANGUAGE is a tag such as es or zh-CN. Name a lesson by its id or its folder; without names it takes all.
@@ -36,13 +31,14 @@ translated. LANGUAGE is a tag such as es or zh-CN. Name a lesson by its id or it
 Existing translations stay. Where the source has changed, the earlier translation is marked as fuzzy, and students see the source
 until somebody has corrected it.
 
+  --template      also write translations/messages.pot, from which Weblate starts further languages
   --course FOLDER the course in this folder instead of Drydock's own`,
 
     async run(argv) {
         const { values, positionals } = parseArgs({
             args: argv,
             allowPositionals: true,
-            options: { course: { type: "string", multiple: true, default: [] } },
+            options: { course: { type: "string", multiple: true, default: [] }, template: { type: "boolean" } },
         });
         const [name, ...lessons] = positionals;
         const language = name === undefined ? undefined : languageTag(name);
@@ -70,6 +66,11 @@ until somebody has corrected it.
                 console.log(
                     `${course.shown}/${path}: ${shownEntries(content, sources).length} of ${sources.length} translated`,
                 );
+                if (values.template) {
+                    const template = join(course.folder, dirname(path), "messages.pot");
+                    await rm(template, { force: true }); // writing would follow a symbolic link
+                    await writeFile(template, templateOf(sources));
+                }
             }
         }
         return 0;

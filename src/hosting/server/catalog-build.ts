@@ -7,9 +7,14 @@ import type { Plugin } from "vite";
 // No imports of our own here: vite.config.ts loads this file directly.
 export const CATALOGS = resolve(import.meta.dirname, "../../web/locales");
 
+/** An obsolete entry with its comments. The parser takes some of them for live ones. */
+const OBSOLETE = /^(#[^\n]*\n)*#~.*/gm;
+
 /** As in gettext, a translation that is marked fuzzy is not shown. */
 export const translatedItems = (text: string): PoItem[] =>
-    parsePo(text.replace(/^\uFEFF/, "")).items.filter(item => item.msgstr[0] && !item.obsolete && !item.flags.fuzzy);
+    parsePo(text.replace(/^\uFEFF/, "").replace(OBSOLETE, "")).items.filter(
+        item => item.msgstr[0] && !item.flags.fuzzy,
+    );
 
 const entryOf = ({ msgctxt, msgid, msgstr }: PoItem): [string, string] => [
     msgctxt === null ? msgid : `${msgctxt}\u0004${msgid}`,
@@ -24,7 +29,7 @@ export const labelsOf = (...paths: string[]): Record<string, Record<string, stri
             .map(name => {
                 const items = translatedItems(readFileSync(join(CATALOGS, name), "utf8"));
                 const own = items.filter(({ references }) => paths.some(path => references.join(" ").includes(path)));
-                return [basename(name, ".po"), Object.fromEntries(own.map(entryOf))];
+                return [basename(name, ".po").replaceAll("_", "-"), Object.fromEntries(own.map(entryOf))];
             }),
     );
 

@@ -1,3 +1,13 @@
+/** "zh-CN" for "zh_cn", as Poedit and Weblate name their files. */
+export function languageTag(name: string): string | undefined {
+    try {
+        const [tag] = Intl.getCanonicalLocales(name.replaceAll("_", "-"));
+        return /^[a-z]{2,3}(-|$)/.test(tag!) ? tag : undefined;
+    } catch {
+        return undefined; // the caller reports it
+    }
+}
+
 /** The language and its script: "zh-Hans" for zh, zh-CN and zh-SG, but "zh-Hant" for zh-TW. Throws for a malformed tag. */
 function writtenForm(tag: string): string {
     const { language, script } = new Intl.Locale(tag).maximize();

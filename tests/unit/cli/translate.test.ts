@@ -6,6 +6,7 @@ import { readLessons } from "../../../src/authoring/read-lessons";
 import { translate } from "../../../src/cli/commands/translate";
 import { checkKinds } from "../../../src/course/checks/registry";
 import { packCourse } from "../../../src/course/format/packaging/pack-course";
+import { entriesOf, updatedPo } from "../../../src/course/format/translation/po-files";
 import { root } from "../../../src/shared/node/project";
 
 const LESSON = "01-containers/02-lifecycle";
@@ -36,6 +37,30 @@ test("a second run keeps what was translated, and students get it", async () => 
     expect(readFileSync(po, "utf8")).toBe(filled);
     const { files } = packCourse(await readLessons(folder), checkKinds);
     expect(files.get("lessons/containers/lifecycle/translations/fr.json")).toContain("La vie");
+});
+
+test("the template has the entries without translations, and is not published", async () => {
+    await run();
+    const untranslated = readFileSync(po, "utf8").replace('"Language: fr\\n"\n', "");
+    edit(po, /(#\. title\nmsgid .*\nmsgstr )""/, '$1"La vie"');
+    await translate.run(["fr", "--template", "--course", folder]);
+    expect(readFileSync(join(folder, LESSON, "translations/messages.pot"), "utf8")).toBe(untranslated);
+    const { files } = packCourse(await readLessons(folder), checkKinds);
+    expect([...files].filter(file => /messages\.pot|msgid/.test(file.join()))).toEqual([]);
+});
+
+test.each([
+    ["after a live entry", 'msgid "Hi"\nmsgstr "Salut"\n\n#~ msgctxt "label"\n#~ msgid "Hi"\n#~ msgstr "Vieux"\n'],
+    ["without a context", 'msgid "Hi"\nmsgstr "Salut"\n\n#~ msgid "Hi"\n#~ msgstr "Vieux"\n'],
+    [
+        "with its earlier source",
+        'msgid "Hi"\nmsgstr "Salut"\n\n#~| msgid ""\n#~| "Ho"\n#~ msgid "Hi"\n#~ msgstr "Vieux"\n',
+    ],
+])("an obsolete entry %s is neither read nor preferred", (_, entries) => {
+    const content = `msgid ""\nmsgstr ""\n\n${entries}`;
+    expect(entriesOf(content)).toEqual([{ text: "Hi", translation: "Salut", fuzzy: false }]);
+    const updated = updatedPo(content, "fr", [{ text: "Hi", role: "title" }], () => undefined);
+    expect(entriesOf(updated)).toEqual(entriesOf(content));
 });
 
 test("a malformed file is left as it is", async () => {

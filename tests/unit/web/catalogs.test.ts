@@ -1,8 +1,10 @@
 /** A translation that cannot stand for its English fails. A message that has none yet is only shown in English. */
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { expect, test } from "vitest";
 import { CATALOGS, translatedItems } from "../../../src/hosting/server/catalog-build";
+import { languageTag } from "../../../src/shared/i18n/best-language";
+import { byLanguage } from "../../../src/web/ui/translation/catalogs";
 import { extract, extractAll } from "../../translations/extract";
 import { differences } from "../../translations/syntax";
 
@@ -12,7 +14,10 @@ test("every message in the source is a literal whose placeholders have values", 
     expect(messages.length).toBeGreaterThan(1_000);
 });
 
-test.each(readdirSync(CATALOGS))("the translations in %s keep their placeholders, tags and code", name => {
+const names = readdirSync(CATALOGS).filter(name => name.endsWith(".po"));
+
+test.each(names)("the translations in %s keep their placeholders, tags and code", name => {
+    expect(languageTag(basename(name, ".po")), "the file's name must be a language tag").toBeDefined();
     const items = translatedItems(readFileSync(join(CATALOGS, name), "utf8"));
     expect(items.flatMap(({ msgid, msgstr }) => differences(msgid, msgstr[0]!).map(why => `${msgid}: ${why}`))).toEqual(
         [],
@@ -29,6 +34,21 @@ test.each([
     ["{on, select, true {On} other {Off}}", "{on, select, sí {Sí} other {No}}", "select cases"],
 ])("%s cannot become %s", (english, translation, reason) => {
     expect(differences(english, translation).join()).toContain(reason);
+});
+
+test("a catalog that Weblate has named gets a tag that Intl accepts", () => {
+    const files = { "./es.po": 1, "./pt_BR.po": 2, "./zh_Hant.po": 3, "./es copy.po": 4 };
+    expect(Object.fromEntries(byLanguage(files))).toEqual({ es: 1, "pt-BR": 2, "zh-Hant": 3 });
+});
+
+test("an obsolete entry is not shown, and its flags go with it", () => {
+    const po = [
+        'msgid ""\nmsgstr ""',
+        '#, fuzzy\n#~ msgid "Old"\n#~ msgstr "Viejo"',
+        'msgid "Run"\nmsgstr "Ejecutar"',
+        '#~ msgctxt "button"\n#~ msgid "Run"\n#~ msgstr "Correr"',
+    ];
+    expect(translatedItems(po.join("\n\n")).map(({ msgstr }) => msgstr[0])).toEqual(["Ejecutar"]);
 });
 
 test("a language has its own plural forms", () => {

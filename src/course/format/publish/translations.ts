@@ -1,8 +1,9 @@
 /** What students get of a course's translations: nothing whose source is withheld, stale or changed in more than words. */
+import { languageTag } from "../../../shared/i18n/best-language";
 import type { FileContent } from "../file-tree";
 import { translatedFolders } from "../translation/folders";
 import { TRANSLATIONS } from "../translation/paths";
-import { languageTag, poFiles, shownEntries, writeEntries } from "../translation/po-files";
+import { poFiles, shownEntries, writeEntries } from "../translation/po-files";
 import { sourceTexts } from "../translation/source-texts";
 import { isPublishedBeside } from "../markdown/markdown";
 

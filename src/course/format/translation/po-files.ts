@@ -1,5 +1,6 @@
 /** The gettext files in the `translations` folder of a course, a part or a lesson. */
 import { createItem, parsePo, stringifyPo, type PoItem } from "pofile-ts";
+import { languageTag } from "../../../shared/i18n/best-language";
 import type { FileContent } from "../file-tree";
 import { decodeFile } from "../read/decode";
 import { answerContext, answerKey, type Alternatives } from "./answers";
@@ -25,16 +26,6 @@ export interface PoFile {
     content: string;
 }
 
-/** "zh-CN" for "zh_cn", as Poedit and Weblate name their files. */
-export function languageTag(name: string): string | undefined {
-    try {
-        const [tag] = Intl.getCanonicalLocales(name.replaceAll("_", "-"));
-        return /^[a-z]{2,3}(-|$)/.test(tag!) ? tag : undefined;
-    } catch {
-        return undefined; // the caller reports it
-    }
-}
-
 export const poFiles = (files: Files): PoFile[] =>
     [...files].flatMap(([path, content]) => {
         const name = new RegExp(`^${TRANSLATIONS}/([^/]+)\\.po$`, "i").exec(path)?.[1];
@@ -48,6 +39,13 @@ const PO_LINE = /^\s*(#.*|(msg(ctxt|id(_plural)?|str(\[\d+\])?)\s+)?"([^"\\]|\\.
 export const malformedLines = (content: string): number[] =>
     content.split(/\r?\n/).flatMap((text, index) => (PO_LINE.test(text) ? [] : index + 1));
 
+/**
+ * pofile-ts 4.0.3 counts the first "#~" of an obsolete entry for the entry before, and so reads it as live unless a
+ * comment precedes it. "#@" is a comment that it discards.
+ */
+export const readPo = (content: string): ReturnType<typeof parsePo> =>
+    parsePo(content.replace(/^(?=[ \t]*#~(\||[ \t]*msg(ctxt|id)\s))/gm, "#@\n"));
+
 const sourceOf = ({ msgid, msgctxt }: PoItem): Omit<Entry, "translation"> => ({
     text: unwrapped(msgid),
     ...(msgctxt !== null && { context: msgctxt }),
@@ -55,7 +53,7 @@ const sourceOf = ({ msgid, msgctxt }: PoItem): Omit<Entry, "translation"> => ({
 
 /** Those that have a translation. As in gettext, a fuzzy one is a guess that nobody has confirmed. */
 export const entriesOf = (content: string): (Entry & { fuzzy: boolean })[] =>
-    parsePo(content).items.flatMap(item => {
+    readPo(content).items.flatMap(item => {
         const translation = unwrapped(item.msgstr[0] ?? "");
         return item.obsolete || translation === ""
             ? []
@@ -109,6 +107,9 @@ export const writeEntries = (language: string, entries: readonly Entry[]): strin
         entries.map(entry => itemOf(entry, entry.translation)),
     );
 
+/** The POT file from which Weblate and Poedit start a language. */
+export const templateOf = (sources: readonly SourceText[]): string => updatedPo("", "", sources, () => undefined);
+
 /**
  * The file for the sources as they are now. A stale translation becomes the fuzzy one of the new text that `nearest`
  * names, or else obsolete.
@@ -119,9 +120,11 @@ export function updatedPo(
     sources: readonly SourceText[],
     nearest: (text: string, candidates: string[]) => string | undefined,
 ): string {
-    const old = parsePo(content);
+    const old = readPo(content);
     const current = new Set(sources.map(keyOf));
-    const known = new Map(old.items.map(item => [keyOf(sourceOf(item)), item]));
+    // a live entry wins over an obsolete one with the same source
+    const byPriority = old.items.toSorted((one, other) => Number(other.obsolete) - Number(one.obsolete));
+    const known = new Map(byPriority.map(item => [keyOf(sourceOf(item)), item]));
     const stale = new Set(old.items.filter(item => item.msgstr[0] && !current.has(keyOf(sourceOf(item)))));
     const items = sources.map((source): PoItem => {
         const kept = known.get(keyOf(source));

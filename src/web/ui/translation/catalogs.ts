@@ -1,15 +1,19 @@
 /** The languages of the page's messages. Each is a chunk of its own: see src/hosting/server/catalog-build.ts. */
-import { isSameLanguage } from "../../../shared/i18n/best-language";
+import { isSameLanguage, languageTag } from "../../../shared/i18n/best-language";
 import type { Catalog } from "../../../shared/i18n/translate";
 
 type Entries = [key: string, translation: string][];
 
-const loaders = new Map(
-    Object.entries(import.meta.glob<Entries>("../../locales/*.po", { import: "default" })).map(([path, load]) => [
-        /([^/]+)\.po$/.exec(path)![1]!,
-        load,
-    ]),
-);
+/** `files`: by path. Intl throws for a name such as "pt_BR", and a file that names no language is left out. */
+export const byLanguage = <T>(files: Record<string, T>): Map<string, T> =>
+    new Map(
+        Object.entries(files).flatMap(([path, file]) => {
+            const language = languageTag(/([^/]+)\.po$/.exec(path)![1]!);
+            return language === undefined ? [] : [[language, file]];
+        }),
+    );
+
+const loaders = byLanguage(import.meta.glob<Entries>("../../locales/*.po", { import: "default" }));
 
 export const PAGE_LANGUAGES: readonly string[] = ["en", ...loaders.keys()];
 
