@@ -8,6 +8,15 @@ export function languageTag(name: string): string | undefined {
     }
 }
 
+/** `files`: PO files by path. Intl throws for a name such as "pt_BR", and a file that names no language is left out. */
+export const byLanguage = <T>(files: Record<string, T>): Map<string, T> =>
+    new Map(
+        Object.entries(files).flatMap(([path, file]) => {
+            const language = languageTag(/([^/]+)\.po$/.exec(path)![1]!);
+            return language === undefined ? [] : [[language, file]];
+        }),
+    );
+
 /** The language and its script: "zh-Hans" for zh, zh-CN and zh-SG, but "zh-Hant" for zh-TW. Throws for a malformed tag. */
 function writtenForm(tag: string): string {
     const { language, script } = new Intl.Locale(tag).maximize();

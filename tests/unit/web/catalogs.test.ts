@@ -3,8 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, test } from "vitest";
 import { CATALOGS, translatedItems } from "../../../src/hosting/server/catalog-build";
-import { languageTag } from "../../../src/shared/i18n/best-language";
-import { byLanguage } from "../../../src/web/ui/translation/catalogs";
+import { byLanguage, languageTag } from "../../../src/shared/i18n/best-language";
 import { extract, extractAll } from "../../translations/extract";
 import { differences } from "../../translations/syntax";
 

@@ -1,17 +1,8 @@
 /** The languages of the page's messages. Each is a chunk of its own: see src/hosting/server/catalog-build.ts. */
-import { isSameLanguage, languageTag } from "../../../shared/i18n/best-language";
+import { byLanguage, isSameLanguage } from "../../../shared/i18n/best-language";
 import type { Catalog } from "../../../shared/i18n/translate";
 
 type Entries = [key: string, translation: string][];
-
-/** `files`: by path. Intl throws for a name such as "pt_BR", and a file that names no language is left out. */
-export const byLanguage = <T>(files: Record<string, T>): Map<string, T> =>
-    new Map(
-        Object.entries(files).flatMap(([path, file]) => {
-            const language = languageTag(/([^/]+)\.po$/.exec(path)![1]!);
-            return language === undefined ? [] : [[language, file]];
-        }),
-    );
 
 const loaders = byLanguage(import.meta.glob<Entries>("../../locales/*.po", { import: "default" }));
 
