@@ -47,8 +47,12 @@ export class Source {
         accept?: string,
         options?: RequestOptions,
     ): Promise<Content> {
-        const { body } = await this.client.get(address, accept, options);
-        return { body, check: async file => mustMatch(await hashOf(createReadStream(file), algorithm), hex) };
+        const { body, headers } = await this.client.get(address, accept, options);
+        return {
+            body,
+            bytes: Number(headers.get("Content-Length")),
+            check: async file => mustMatch(await hashOf(createReadStream(file), algorithm), hex),
+        };
     }
 
     parse<S extends v.GenericSchema>(schema: S, json: string): v.InferOutput<S> {

@@ -3,12 +3,15 @@ import { createHash, randomUUID } from "node:crypto";
 import { mkdir, open, readdir, rm, stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
+import { deferred } from "../../shared/async/deferred";
 import { oneAtATime } from "../../shared/async/exclusively";
 import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { RATE_LIMITED } from "../../sandbox/internet/mirror/mirror";
 
 export interface Content {
     body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+    /** Its length, if the upstream states it. A file that is too large then evicts nothing. */
+    bytes?: number | undefined;
     /** Rejects if the file is not what it should be. */
     check?: ((file: string) => Promise<void>) | undefined;
 }
@@ -22,10 +25,19 @@ const ABANDONED = 60 * 60_000;
 /** Eviction reads the whole folder, so it frees this share of the limit beyond what is needed. */
 const SPARE = 0.1;
 
+interface Download {
+    /** Written so far. */
+    bytes: number;
+}
+
+const bytesOf = (downloads: Iterable<Download>): number => [...downloads].reduce((sum, { bytes }) => sum + bytes, 0);
+
 export class FileStore {
-    /** Bytes, including those of `#writing`. What other processes add is counted at the next eviction. */
+    /** Bytes, including those of `#downloads`. What other processes add is counted at the next eviction. */
     #used = 0;
-    #writing = 0;
+    /** The oldest first. */
+    readonly #downloads = new Set<Download>();
+    #downloadEnded = deferred<void>();
     readonly #filling = new Map<string, Promise<string>>();
     readonly #exclusively = oneAtATime();
 
@@ -73,17 +85,17 @@ export class FileStore {
         return path;
     }
 
-    async #write(path: string, { body, check }: Content): Promise<void> {
+    async #write(path: string, { body, bytes: stated = 0, check }: Content): Promise<void> {
         const part = `${path}.${randomUUID()}.part`;
-        let written = 0;
+        const download: Download = { bytes: 0 };
+        this.#downloads.add(download);
         try {
             const file = await open(part, "wx");
             try {
                 for await (const chunk of body) {
                     // one file must not push out everything else
-                    if (written + chunk.byteLength > this.limit / 2) throw tooLarge();
-                    await this.#reserve(chunk.byteLength);
-                    written += chunk.byteLength;
+                    if (Math.max(stated, download.bytes + chunk.byteLength) > this.limit / 2) throw tooLarge();
+                    await this.#reserve(download, chunk.byteLength);
                     await file.appendFile(chunk);
                 }
             } finally {
@@ -91,27 +103,41 @@ export class FileStore {
             }
             await check?.(part);
             await utimes(part, new Date(this.now()), new Date(this.now()));
-        } catch (thrown) {
-            await rm(part, { force: true });
             await this.#exclusively(async () => {
-                this.#writing -= written;
-                this.#used -= written;
+                await renameWithRetry(part, path);
+                this.#end(download);
+            });
+        } catch (thrown) {
+            await this.#exclusively(async () => {
+                this.#used -= download.bytes;
+                this.#end(download);
+                await rm(part, { force: true });
             });
             throw thrown;
         }
-        await this.#exclusively(async () => {
-            this.#writing -= written;
-            await renameWithRetry(part, path);
-        });
     }
 
-    #reserve(bytes: number): Promise<void> {
-        return this.#exclusively(async () => {
-            if (this.#used + bytes > this.limit) await this.#evictTo(this.limit * (1 - SPARE) - bytes);
-            if (this.#used + bytes > this.limit) throw tooLarge();
-            this.#used += bytes;
-            this.#writing += bytes;
-        });
+    #end(download: Download): void {
+        this.#downloads.delete(download);
+        this.#downloadEnded.resolve();
+        this.#downloadEnded = deferred();
+    }
+
+    /** Half of the cache is kept for the oldest download, so that it can always finish. The others share the rest, or wait. */
+    async #reserve(download: Download, bytes: number): Promise<void> {
+        for (;;) {
+            const ended = this.#downloadEnded.promise;
+            const isReserved = await this.#exclusively(async () => {
+                const [oldest, ...others] = this.#downloads;
+                if (download !== oldest && bytesOf(others) + bytes > this.limit / 2) return false;
+                if (this.#used + bytes > this.limit) await this.#evictTo(this.limit * (1 - SPARE) - bytes);
+                this.#used += bytes;
+                download.bytes += bytes;
+                return true;
+            });
+            if (isReserved) return;
+            await ended;
+        }
     }
 
     async #evictTo(bytes: number): Promise<void> {
@@ -123,7 +149,7 @@ export class FileStore {
             if (/^[0-9a-f]{64}$/.test(name)) files.push({ path, size: found.size, used: found.atimeMs });
             else if (name.endsWith(".part") && Date.now() - found.ctimeMs > ABANDONED) await rm(path, { force: true });
         }
-        this.#used = files.reduce((sum, { size }) => sum + size, this.#writing);
+        this.#used = files.reduce((sum, { size }) => sum + size, bytesOf(this.#downloads));
         for (const { path, size } of files.sort((one, other) => one.used - other.used)) {
             if (this.#used <= bytes) break;
             await rm(path, { force: true });

@@ -1,5 +1,5 @@
 /** What the mirror must not do, and its cache. SECURITY.md names these tests. */
-import { readdirSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -8,6 +8,7 @@ import { withMirror } from "../../../../src/sandbox/internet/mirror/with-mirror"
 import { createInternet } from "../../../../src/sandbox/internet/router";
 import type { PullThrough } from "../../../../src/hosting/mirror/pull-through";
 import { servedMirror } from "../../../../src/hosting/mirror/route";
+import { FileStore } from "../../../../src/hosting/mirror/store";
 import { KINDS } from "../../../../src/hosting/mirror/upstream";
 import { startServer } from "../../../../src/hosting/server/server";
 import { bundleOf, wheel } from "../../sandbox/internet/package-indexes/wheels";
@@ -181,6 +182,27 @@ describe("the cache", () => {
         expect(used()).toBe(900);
         await startMirror({}, { folder, limit: 400 });
         expect(used()).toBe(300);
+    });
+
+    test("downloads that do not fit together take turns", async () => {
+        const store = await FileStore.open(scratch(), 200);
+        const download = async (letter: string) => {
+            const body = Array.from({ length: 80 }, () => Buffer.from(letter));
+            return readFileSync(await store.keep(letter, Infinity, async () => ({ body })), "utf8");
+        };
+        expect(await Promise.all([..."abc"].map(download))).toEqual([..."abc"].map(letter => letter.repeat(80)));
+    });
+
+    test("a file that is stated to be too large evicts nothing", async () => {
+        const folder = scratch();
+        const store = await FileStore.open(folder, 200);
+        for (const key of "ab") await store.keep(key, Infinity, async () => ({ body: [Buffer.alloc(90)] }));
+        const large = store.keep("c", Infinity, async () => ({
+            body: [Buffer.alloc(90), Buffer.alloc(90)],
+            bytes: 180,
+        }));
+        await expect(large).rejects.toMatchObject({ code: "mirror.too-large" });
+        expect(readdirSync(folder)).toHaveLength(2);
     });
 
     test("no more than eight lists are read at a time, and each gets its turn", async () => {
