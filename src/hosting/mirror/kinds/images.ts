@@ -1,22 +1,17 @@
-/** "<repository>/manifests/<tag or digest>" and "<repository>/blobs/<digest>", of images that the guest can run. */
+/** "<repository>/manifests/<tag or digest>" and "<repository>/blobs/<digest>", for any platform. */
 import { readFile, stat } from "node:fs/promises";
 import * as v from "valibot";
-import { GUEST_ARCHITECTURES } from "../../../shared/domain/platform";
-import { DrydockError } from "../../../shared/errors";
 import { algorithmOf, digestOf, parseDigest, type Digest } from "../../../sandbox/internet/hub/digest";
 import { imageTypes, indexTypes, longestManifest } from "../../../sandbox/internet/hub/manifest";
-import { familiar, isRepositoryName, isTag } from "../../../sandbox/internet/hub/names";
-import { isOtherRegistry } from "../../../sandbox/internet/mirror/mirror";
+import { isRepositoryName, isTag } from "../../../sandbox/internet/hub/names";
 import { noSuchFile, type Resolver, type Source } from "../source";
 import type { Content } from "../store";
 import type { RequestOptions } from "../upstream";
 
 const ACCEPT = [...indexTypes, ...imageTypes].join(", ");
 
-const platformSchema = v.object({ os: v.optional(v.string()), architecture: v.optional(v.string()) });
-
 const manifestSchema = v.union([
-    v.object({ manifests: v.array(v.object({ platform: v.optional(platformSchema, {}) })) }),
+    v.object({ manifests: v.array(v.object({})) }),
     v.object({ config: v.object({ digest: v.string() }) }),
 ]);
 
@@ -54,24 +49,12 @@ export function images(source: Source): Resolver {
         return client.get(address, ACCEPT, access);
     };
 
-    const read = async <S extends v.GenericSchema>(schema: S, file: string) => {
-        if ((await stat(file)).size > longestManifest) throw client.unreadable(new Error("a manifest is too long"));
-        return source.parse(schema, await readFile(file, "utf8"));
-    };
-
-    const platformsOf = async (name: string, file: string) => {
-        const manifest = await read(manifestSchema, file);
-        if ("manifests" in manifest) return manifest.manifests.map(({ platform }) => platform);
-        const config = parseDigest(manifest.config.digest);
-        if (!config) throw client.unreadable(new Error("a manifest names no configuration"));
-        return [await read(platformSchema, await blob(name, config))];
-    };
-
-    const readable = (name: string, { body, check }: Content): Content => ({
+    const readable = ({ body, check }: Content): Content => ({
         body,
         async check(file) {
             await check?.(file);
-            await platformsOf(name, file);
+            if ((await stat(file)).size > longestManifest) throw client.unreadable(new Error("a manifest is too long"));
+            source.parse(manifestSchema, await readFile(file, "utf8"));
         },
     });
 
@@ -81,22 +64,11 @@ export function images(source: Source): Resolver {
         if (!isRepositoryName(name)) throw noSuchFile();
         if (digest && verb === "blobs") return blob(name, digest);
         if (!digest && (verb === "blobs" || !isTag(reference))) throw noSuchFile();
-        const file = digest
-            ? await source.fixed(path, async () => readable(name, await byDigest(name, digest)))
-            : await source.changing(path, async stale => readable(name, await byTag(name, reference, stale)));
-        if (!digest) {
-            // the engine asks for the same manifest by its digest next, which would be a second pull
-            const bytes = await readFile(file);
-            await source.fixed(`${name}/manifests/${digestOf(bytes)}`, async () => ({ body: [bytes] }));
-        }
-
-        const platforms = (await platformsOf(name, file)).map(one => `${one.os}/${one.architecture}`);
-        if (GUEST_ARCHITECTURES.some(one => platforms.includes(`linux/${one}`))) return file;
-        const others = [...new Set(platforms)].filter(one => /^\w+\/\w+$/.test(one) && !/^un/.test(one));
-        throw new DrydockError(
-            "mirror.other-platform",
-            `${isOtherRegistry(client.kind) ? `${client.kind}/${name}` : familiar(name)}${digest ? "@" : ":"}${reference} exists for ${others.join(", ") || "other platforms"}, but not for linux/amd64.`,
-            "This machine is an x86-64 PC.",
-        );
+        if (digest) return source.fixed(path, async () => readable(await byDigest(name, digest)));
+        const file = await source.changing(path, async stale => readable(await byTag(name, reference, stale)));
+        // the engine asks for the same manifest by its digest next, which would be a second pull
+        const bytes = await readFile(file);
+        await source.fixed(`${name}/manifests/${digestOf(bytes)}`, async () => ({ body: [bytes] }));
+        return file;
     };
 }

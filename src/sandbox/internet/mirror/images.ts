@@ -16,9 +16,6 @@ import { isMissing, isOtherRegistry, RATE_LIMITED, type Mirror } from "./mirror"
 
 const PULL = /^\/v2\/(.+)\/(manifests|blobs)\/([^/]+)$/;
 
-/** More than the images that an engine pulls at a time. */
-const MOST_PROBLEMS = 100;
-
 /** The mirror's path for a request that pulls from a registry which it can serve. `path` is decoded. */
 export function pulledPath(hostname: string, path: string): string | undefined {
     if (!PULL.test(path)) return undefined;
@@ -55,9 +52,6 @@ export function mirroredImages(
     mirror: Mirror,
     { onServer, standInsOn, isFirst }: Precedence,
 ): Internet {
-    /** Why the mirror gave no such image. The engine shows only the response to its second request, to Docker Hub. */
-    const problems = new Map<string, DrydockError>();
-
     /** Only a tag chooses an image: whoever has what a digest names has the same bytes. */
     const hubComesFirst = async (request: Request, isTag: boolean): Promise<boolean> => {
         if (isTag && isFirst?.()) return (await hubAnswer(internet, request, true)) === "own";
@@ -69,6 +63,7 @@ export function mirroredImages(
 
     return async (request, tell = untold) => {
         const { hostname, pathname, protocol } = new URL(request.url);
+        const { signal, headers } = request;
         const path = pulledPath(hostname, decodeURIComponent(pathname))!;
         const [, repository = "", verb, reference = ""] = PULL.exec(path.replace("images/", "/v2/")) ?? [];
         const isOther = isOtherRegistry(hostname);
@@ -79,19 +74,24 @@ export function mirroredImages(
             isTag && isFirst ? { [NOTE_HEADER]: statusLine(words) } : {};
         let failure: DrydockError | undefined;
 
-        if ((hostname === mirrorHost || isOther) && !(await hubComesFirst(request, isTag))) {
+        // a push would skip the layer, which the sandbox's hub would then lack
+        const mayBePush = head && verb === "blobs" && !isOther && hostname !== mirrorHost;
+        /** Needs neither TLS nor a token. */
+        const plainUrl = `http://${isOther ? hostname : mirrorHost}${pathname}`;
+        if (!mayBePush && !(await hubComesFirst(new Request(plainUrl, { signal, headers }), isTag))) {
             // encryption costs an emulated CPU ten times as much as the transfer, and the digest proves a blob anyway
             if (verb === "blobs" && !head && protocol === "https:")
-                return new Response(null, { status: 307, headers: { Location: `http://${hostname}${pathname}` } });
-            problems.delete(path);
-            const found = await attempt(mirror.open(path, request.signal));
+                return new Response(null, { status: 307, headers: { Location: plainUrl } });
+            const found = await attempt(mirror.open(path, signal));
             if (!(found instanceof DrydockError)) {
                 const does = head ? "look" : "get";
                 tell({ kind: "mirrored" });
                 if (verb === "blobs") {
                     tellAct(tell, { verb: "blob", repository, digest: reference, does });
-                    const headers = { "Content-Type": "application/octet-stream", "Docker-Content-Digest": reference };
-                    return fileResponse(request, found, headers);
+                    return fileResponse(request, found, {
+                        "Content-Type": "application/octet-stream",
+                        "Docker-Content-Digest": reference,
+                    });
                 }
                 const bytes = await readAll(found.body, longestManifest);
                 const type = typeOf(bytes);
@@ -108,8 +108,6 @@ export function mirroredImages(
                 });
             }
             failure = found;
-            if (isOther || isTag || !isMissing(found)) problems.set(path, found);
-            if (problems.size > MOST_PROBLEMS) problems.delete(problems.keys().next().value!);
         }
 
         let missing = "";
@@ -121,12 +119,12 @@ export function mirroredImages(
         });
         if (own.ok && failure)
             for (const header of Object.entries(note(`${substitute} ${failure.message}`))) own.headers.set(...header);
-        const problem = problems.get(path);
-        if (problem === undefined || (own.status !== 403 && own.status !== 404)) return own;
-        const words = (isMissing(problem) ? problem.message : wordsOf(problem)) + missing;
+        if (!failure || (own.status !== 403 && own.status !== 404)) return own;
+        if (isMissing(failure) && !isOther && !isTag) return own;
+        const words = (isMissing(failure) ? failure.message : wordsOf(failure)) + missing;
         // BuildKit asks with HEAD, and shows the first status line that is not a 404's. It would retry a 429.
         const status = hostname === mirrorHost || (isOther && head) ? 403 : 404;
-        const code = problem.code === RATE_LIMITED ? "TOOMANYREQUESTS" : status === 403 ? "DENIED" : "MANIFEST_UNKNOWN";
+        const code = failure.code === RATE_LIMITED ? "TOOMANYREQUESTS" : status === 403 ? "DENIED" : "MANIFEST_UNKNOWN";
         return new OciError(code, words, { status, reason: statusLine(words) }).response(head);
     };
 }

@@ -6,6 +6,7 @@ import { refuseImpossible } from "../../../../src/authoring/frozen/impossible-im
 import { readProject } from "../../../../src/authoring/frozen/project";
 import { projectImages } from "../../../../src/authoring/frozen/project-images";
 import { bundle } from "../../../../src/cli/commands/bundle/bundle";
+import { startRegistry } from "../../hosting/mirror/registry";
 import { startMirror, startUpstream } from "../../hosting/mirror/upstream";
 import { folderOf, newCourse } from "./course";
 
@@ -53,6 +54,17 @@ describe("its images", () => {
             "compose.yaml:5 mongo:7",
             "compose.override.yaml:3 redis",
         ]);
+    });
+
+    test("without an index, the configuration says the platform", async () => {
+        const registry = await startRegistry();
+        for (const architecture of ["amd64", "arm64"])
+            registry.push("a/b", architecture, Buffer.from("layer"), { architecture });
+        const { mirror } = await startMirror({ images: registry.upstream });
+        const images = await imagesOf({ Dockerfile: "FROM a/b:amd64\nFROM a/b:arm64\n" });
+        await expect(refuseImpossible(images, { mirror, standIns: false, catalogue: [] })).rejects.toThrow(
+            /images:\n.*a\/b:arm64: It exists for linux\/arm64, but not for linux\/amd64\.$/,
+        );
     });
 
     test("that cannot exist here are all named, with their place and cause", async () => {

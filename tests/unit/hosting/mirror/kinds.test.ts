@@ -322,12 +322,16 @@ describe("images", () => {
         expect(await guest.text(`http://hub.lab/v2/library/tool/blobs/${digestOf(layer)}`)).toBe("layer");
     });
 
-    test("one for other platforms is refused by name, in both of the engine's attempts", async () => {
+    test.each(["http://hub.lab", "https://registry-1.docker.io"])("%s has those for other platforms", async origin => {
         const guest = await guestWith(imageFiles());
-        const words = "tool:arm exists for linux/arm64, but not for linux/amd64.";
-        const first = await guest.get("http://hub.lab/v2/library/tool/manifests/arm", { method: "HEAD" });
-        expect(first.statusText).toContain(words);
-        expect(await guest.text("http://hub.lab/v2/library/tool/manifests/arm")).toContain(words);
+        expect(await guest.text(`${origin}/v2/library/tool/manifests/arm`)).toBe(indexFor("arm64"));
+    });
+
+    test("a push is not told that Docker Hub has a layer which only the mirror has", async () => {
+        const guest = await guestWith(imageFiles());
+        const path = `/v2/library/tool/blobs/${digestOf(layer)}`;
+        expect((await guest.get(`http://hub.lab${path}`, { method: "HEAD" })).ok).toBe(true);
+        expect((await guest.get(`https://registry-1.docker.io${path}`, { method: "HEAD" })).ok).toBe(false);
     });
 
     test("an image for linux/amd64 is pulled too", async () => {
@@ -347,15 +351,6 @@ describe("images", () => {
         expect(await pulled("1.20", true)).toContain(digestOf(hub.layer));
         expect(upstream.asked).toEqual([]);
         expect(await pulled("1.20", false)).toBe(indexFor("386"));
-    });
-
-    test("without an index, the configuration says the platform", async () => {
-        const config = strToU8(JSON.stringify({ os: "linux", architecture: "arm64" }));
-        const guest = await guestWith({
-            "/v2/a/b/manifests/1": JSON.stringify({ config: descriptor(types.config, config) }),
-            [`/v2/a/b/blobs/${digestOf(config)}`]: config,
-        });
-        expect(await guest.text("http://hub.lab/v2/a/b/manifests/1")).toContain("exists for linux/arm64");
     });
 
     test("the hub's own image and a stand-in win over the mirror's, but no stand-in where exact versions are wanted", async () => {

@@ -44,7 +44,7 @@ describe("other registries", () => {
         expect(await guest.text(`https://${host}/v2/acme/tool/manifests/1`)).toBe(manifest);
         expect(await guest.text(`http://${host}/v2/acme/tool/blobs/${digestOf(one)}`)).toBe("one");
         expect(other.asked).toEqual([]);
-        expect(registry.storage.asked.map(({ headers }) => headers.authorization)).toEqual([undefined, undefined]);
+        expect(registry.storage.asked.map(({ headers }) => headers.authorization)).toEqual([undefined]);
         for (const url of [
             `http://hub.lab/v2/${host}/acme/tool/manifests/1`,
             "https://a.example/v2/acme/tool/manifests/1",
@@ -64,12 +64,11 @@ describe("other registries", () => {
     });
 
     test.each([
-        ["quay.io/v2/acme/tool/manifests/wide", "quay.io/acme/tool:wide exists for linux/arm64, but not"],
         ["quay.io/v2/acme/tool/manifests/absent", "quay.io upstream has no such public file"],
         ["ghcr.io/v2/acme/tool/manifests/1", "has no ghcr.io upstream"],
     ])("the engine and BuildKit are told why there is no %s", async (address, words) => {
         const registry = await startRegistry();
-        registry.push("acme/tool", "wide", one, { architecture: "arm64" });
+        registry.push("acme/tool", "1", one);
         const guest = guestOf((await startMirror({ "quay.io": registry.upstream })).mirror);
         expect(await guest.text(`https://${address}`)).toContain(words);
         const { status, statusText } = await guest.get(`https://${address}`, "HEAD");
