@@ -4,7 +4,15 @@
  */
 import pLimit from "p-limit";
 import { DrydockError } from "../../shared/errors";
-import { notMirrored, OTHER_REGISTRIES, RATE_LIMITED } from "../../sandbox/internet/mirror/mirror";
+import {
+    isRegistryHost,
+    notMirrored,
+    OTHER_REGISTRIES,
+    RATE_LIMITED,
+    type RegistryHost,
+} from "../../sandbox/internet/mirror/mirror";
+import { fetchTrusted, type Fetch } from "../outbound/fetch";
+import { NOT_PUBLIC } from "../outbound/public-address";
 import { Reachability } from "./reachable";
 
 /** "images" is Docker Hub. */
@@ -38,6 +46,8 @@ export interface Upstream {
     origins?: readonly string[];
     /** Matches the URLs that a public registry is known to use for tokens and storage. */
     ownHosts?: RegExp | undefined;
+    /** For a registry that a guest has chosen. It may lead to any https host that this lets through. */
+    guardedFetch?: Fetch;
     /** Gives up within seconds if there is no network. A class server waits, since its line may only be slow. */
     failsFast?: boolean;
     /** Docker Hub only. */
@@ -87,7 +97,7 @@ export class UpstreamClient {
 
     /** `closed` cancels all requests. `tell` is for the server's terminal. */
     constructor(
-        readonly kind: Kind,
+        readonly kind: Kind | RegistryHost,
         readonly upstream: Upstream,
         private readonly closed: AbortSignal,
         private readonly tell: (text: string) => void,
@@ -101,9 +111,15 @@ export class UpstreamClient {
         return this.#login !== undefined;
     }
 
+    get #isRegistry(): boolean {
+        return this.kind === "images" || isRegistryHost(this.kind);
+    }
+
     allows(url: URL): boolean {
-        const isKnown =
-            this.#origins.has(url.origin) || (this.upstream.ownHosts?.test(url.origin + url.pathname) ?? false);
+        const { guardedFetch, ownHosts } = this.upstream;
+        const isKnown = guardedFetch
+            ? url.protocol === "https:" && url.port === ""
+            : this.#origins.has(url.origin) || (ownHosts?.test(url.origin + url.pathname) ?? false);
         return /^https?:$/.test(url.protocol) && isKnown && !url.username && !url.password;
     }
 
@@ -140,7 +156,7 @@ export class UpstreamClient {
                 isStorage = this.#leadsToStorage(url, next);
                 url = next;
                 redirects++;
-            } else if (isImageKind(this.kind) && token?.origin !== url.origin && challenge?.startsWith("Bearer "))
+            } else if (this.#isRegistry && token?.origin !== url.origin && challenge?.startsWith("Bearer "))
                 // a redirect may lead to another repository, which nobody has shown to be public
                 token = { origin: url.origin, value: await this.#token(challenge, withLogin && redirects === 0) };
             else if (status === 429) throw this.#rateLimited(url, response);
@@ -217,7 +233,9 @@ export class UpstreamClient {
             throw new DrydockError(
                 "mirror.other-host",
                 `The mirror's ${this.kind} upstream has this file on another host, which the mirror may not contact.`,
-                "Whoever runs the server can permit it with --mirror-allow.",
+                this.upstream.guardedFetch
+                    ? "It follows a registry only to https on port 443."
+                    : "Whoever runs the server can permit it with --mirror-allow.",
                 { cause: new Error(`the host is ${url.protocol}//${url.host}`) },
             );
         const silent = new AbortController();
@@ -237,7 +255,12 @@ export class UpstreamClient {
             }
         };
         const send = (): Promise<Response> =>
-            fetch(url, { method, headers, redirect: "manual", signal: silent.signal });
+            (this.upstream.guardedFetch ?? fetchTrusted)(url, {
+                method,
+                headers,
+                redirect: "manual",
+                signal: silent.signal,
+            });
         const response = await within(this.upstream.failsFast ? this.#reachability.guard(url, send) : send());
         async function* body(): AsyncGenerator<Uint8Array> {
             const reader = (response.body as ReadableStream<Uint8Array> | null)?.getReader();
@@ -270,6 +293,9 @@ export class UpstreamClient {
     }
 
     #unreachable(cause: unknown): DrydockError {
+        const refusal = cause instanceof Error ? cause.cause : undefined;
+        if (refusal instanceof DrydockError && refusal.code === NOT_PUBLIC)
+            return new DrydockError("mirror.unreachable", refusal.message, refusal.advice);
         return new DrydockError(
             "mirror.unreachable",
             `The mirror cannot reach its ${this.kind} upstream.`,

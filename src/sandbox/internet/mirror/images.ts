@@ -12,17 +12,31 @@ import { OciError } from "../hub/oci-error";
 import type { Internet } from "../internet";
 import { NOTE_HEADER, untold } from "../request-events";
 import { attempt, fileResponse, statusLine, wordsOf } from "./answers";
-import { isMissing, isOtherRegistry, RATE_LIMITED, type Mirror } from "./mirror";
+import { isMissing, isOtherRegistry, isRegistryHost, RATE_LIMITED, type Mirror } from "./mirror";
 
 const PULL = /^\/v2\/(.+)\/(manifests|blobs)\/([^/]+)$/;
 
+/** Whether a host is a registry that the mirror may ask, besides Docker Hub. `anyRegistry`: as in `MirrorOptions`. */
+const isMirrored = (hostname: string, anyRegistry: boolean): boolean =>
+    isOtherRegistry(hostname) ||
+    (anyRegistry && isRegistryHost(hostname) && !hubHosts.includes(hostname) && !hostname.endsWith(".lab"));
+
 /** The mirror's path for a request that pulls from a registry which it can serve. `path` is decoded. */
-export function pulledPath(hostname: string, path: string): string | undefined {
+export function pulledPath(hostname: string, path: string, anyRegistry = false): string | undefined {
     if (!PULL.test(path)) return undefined;
     const rest = path.slice("/v2/".length);
-    if (isOtherRegistry(hostname)) return `images/${hostname}/${rest}`;
-    // docker.io/ghcr.io/… must not get the image of that registry
-    return hubHosts.includes(hostname) && !isOtherRegistry(rest.split("/", 1)[0]) ? `images/${rest}` : undefined;
+    if (isMirrored(hostname, anyRegistry)) return `images/${hostname}/${rest}`;
+    // docker.io/ghcr.io/… must not make the mirror ask that registry
+    return hubHosts.includes(hostname) && !isRegistryHost(rest.split("/", 1)[0]) ? `images/${rest}` : undefined;
+}
+
+/** For a login or a push, while any registry is mirrored. The engine pulls in spite of a refused "/v2/". */
+export function refuseLoginOrPush({ url, method }: Request): Response | undefined {
+    const { hostname, pathname } = new URL(url);
+    const isPush = method !== "GET" && method !== "HEAD" && PULL.test(pathname.replace(/uploads\/$/, "uploads"));
+    if (!isMirrored(hostname, true) || !(isPush || pathname === "/v2/")) return undefined;
+    const words = `This sandbox can pull public images from ${hostname}, but it cannot log in or push there.`;
+    return new OciError("DENIED", words, { reason: statusLine(words) }).response(method === "HEAD");
 }
 
 /** What the sandbox has for a pull. "unbuilt": its pack is missing. `pushedOnly`: the catalogue does not count. */
@@ -64,9 +78,9 @@ export function mirroredImages(
     return async (request, tell = untold) => {
         const { hostname, pathname, protocol } = new URL(request.url);
         const { signal, headers } = request;
-        const path = pulledPath(hostname, decodeURIComponent(pathname))!;
+        const path = pulledPath(hostname, decodeURIComponent(pathname), true)!;
         const [, repository = "", verb, reference = ""] = PULL.exec(path.replace("images/", "/v2/")) ?? [];
-        const isOther = isOtherRegistry(hostname);
+        const isOther = !hubHosts.includes(hostname);
         const head = request.method === "HEAD";
         const isTag = verb === "manifests" && !parseDigest(reference);
         const image = `${familiar(repository)}:${reference}`;

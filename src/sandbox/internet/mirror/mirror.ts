@@ -13,6 +13,11 @@ export type OtherRegistry = (typeof OTHER_REGISTRIES)[number];
 export const isOtherRegistry = (host: string | undefined): host is OtherRegistry =>
     OTHER_REGISTRIES.some(one => one === host);
 
+/** The name of any registry, as Docker tells it from an account on Docker Hub. */
+export type RegistryHost = `${string}.${string}`;
+
+export const isRegistryHost = (name: string | undefined): name is RegistryHost => name?.includes(".") ?? false;
+
 /** The code of the error for an upstream's status 429. */
 export const RATE_LIMITED = "mirror.rate-limited";
 

@@ -5,7 +5,7 @@ import type { Internet } from "../internet";
 import { normalizedName } from "../package-indexes/python-index";
 import { untold, type Tell } from "../request-events";
 import { attempt, errorResponse, fileResponse } from "./answers";
-import { mirroredImages, pulledPath } from "./images";
+import { mirroredImages, pulledPath, refuseLoginOrPush } from "./images";
 import { isMissing, type Mirror } from "./mirror";
 import { decoded, wantedOfAnyHost, wantedOfIndex, type Wanted } from "./paths";
 import { pythonList } from "./python-list";
@@ -21,13 +21,15 @@ export interface MirrorOptions {
      * Where this is given, the terminal says which image answered.
      */
     isFirst?: (() => boolean) | undefined;
+    /** Whether the guest may use the internet now. Otherwise no registry but `OTHER_REGISTRIES` is asked for. */
+    anyRegistry?: (() => boolean) | undefined;
 }
 
 /** Without a mirror, `internet` itself. */
 export function withMirror(
     internet: Internet,
     mirror: Mirror | undefined,
-    { onServer = false, standIns, isFirst }: MirrorOptions = {},
+    { onServer = false, standIns, isFirst, anyRegistry }: MirrorOptions = {},
 ): Internet {
     if (!mirror) return internet;
     const standInsOn = (): boolean => !isFirst?.() && (standIns?.state ?? false);
@@ -43,9 +45,11 @@ export function withMirror(
     return async (request, tell = untold) => {
         const { hostname, pathname } = new URL(request.url);
         const path = decoded(pathname);
+        const refusal = anyRegistry?.() && refuseLoginOrPush(request);
+        if (refusal) return refusal;
         if (path === undefined || (request.method !== "GET" && request.method !== "HEAD"))
             return internet(request, tell);
-        if (pulledPath(hostname, path) !== undefined) return images(request, tell);
+        if (pulledPath(hostname, path, anyRegistry?.()) !== undefined) return images(request, tell);
 
         const project = hostname === "python.lab" ? /^\/simple\/([^/]+)\/$/.exec(path)?.[1] : undefined;
         if (project && project === normalizedName(project))
