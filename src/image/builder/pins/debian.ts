@@ -21,8 +21,8 @@ export interface Debian {
     files(versions: Versions): Promise<string[]>;
     /** Copies the .deb files of exactly these versions to `folder`. */
     download(versions: Versions, folder: string): Promise<void>;
-    /** The mirror's signed lists, which only pinning needs. */
-    lists(): Promise<SuiteLists>;
+    /** The mirror's signed lists, which only pinning needs. `suite`: SUITE when left out. */
+    lists(suite?: string): Promise<SuiteLists>;
 }
 
 export interface SuiteLists {

@@ -24,7 +24,7 @@ import {
 const versions = v.record(v.string(), v.string());
 
 const wishesSchema = v.object({
-    /** Packages in the guest's root, and those in the base of container images. */
+    /** Packages in the guest's root, which may name a suite (./other-suites.ts), and those in the base of container images. */
     guest: v.array(v.string()),
     base: v.array(v.string()),
     /** Packages of each container image that adds some to the base, by its folder in vm-images/hub. */

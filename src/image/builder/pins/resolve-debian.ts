@@ -8,6 +8,7 @@ import type { BundleItem } from "./bundle-lock";
 import type { Debian, DebianPackage, SuiteLists, Versions } from "./debian";
 import { refuseOlderLists } from "./downgrades";
 import { pinnedPackages, type ImageLock, type Wishes } from "./lock";
+import { parseWish, withOtherSuites } from "./other-suites";
 
 const noPackage = (what: string): DrydockError =>
     new DrydockError("image.no-package", `The Debian mirror has no ${what}.`, "Correct vm-images/packages.json.");
@@ -45,8 +46,10 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
     const ownNeeds = Object.keys(wishes.archiveNeeds);
     const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
 
+    const forGuest = await withOtherSuites(debian, lists, wishes.guest);
+
     const pins: ImageLock["debian"] = {
-        guest: resolver.resolve([...smallest, ...wishes.guest]),
+        guest: new Resolver(forGuest).resolve([...smallest, ...wishes.guest.map(wish => parseWish(wish).name)]),
         base,
         images,
         kernel: exact([kernelOf(lists, wishes.kernel)]),
@@ -56,7 +59,7 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
     };
     const versions = pinnedPackages({ debian: pins });
     for (const name of Object.keys(versions).sort())
-        pins.files[pinOf(name, versions[name]!)] = lineOf(packageOf(lists, name).file);
+        pins.files[pinOf(name, versions[name]!)] = lineOf(forGuest.get(name)!.file);
     return pins;
 }
 

@@ -3,6 +3,8 @@ import { messageOf } from "../../../shared/errors";
 import { openDebian, type DebianOptions } from "../../builder/pins/archive/open";
 import { parseSources } from "../../builder/pins/archive/stanzas";
 import { SUITE, type Debian } from "../../builder/pins/debian";
+import { readWishes } from "../../builder/pins/lock";
+import { otherSuitesOf } from "../../builder/pins/other-suites";
 import type { Component, Named } from "../components";
 import { debianPackages } from "../dpkg";
 import type { Apt } from "./apt";
@@ -44,7 +46,7 @@ export class DebianSources {
     }
 
     /**
-     * Tries the guest's suite, and then this computer's own. Only the exact version corresponds to the
+     * Tries the guest's suites, and then this computer's own. Only the exact version corresponds to the
      * image, so it rejects if that one has been superseded.
      */
     async download({ name, version }: Named, into: string): Promise<void> {
@@ -52,6 +54,12 @@ export class DebianSources {
         const onMirror = await lists.sources(name);
         const found = onMirror.find(one => one.version === version);
         if (found) return lists.fetch(found.files, into);
+        for (const suite of otherSuitesOf((await readWishes()).guest)) {
+            // a mirror may have only the stable suite
+            const others = await this.#debian.lists(suite).catch(() => undefined);
+            const there = (await others?.sources(name))?.find(one => one.version === version);
+            if (there) return others!.fetch(there.files, into);
+        }
 
         const forHost = new Set<string>();
         const failures: unknown[] = [];

@@ -19,6 +19,7 @@ const [RELEASED, SUPERSEDED, PATCHED, UPDATED] = ["2.39-8", "2.39-8.5", "2.39-8.
 /** By address and suite: the key that signs it, and its source packages. */
 const ARCHIVES: [address: string, suite: string, key: string, sources: Record<string, string>][] = [
     ["debian", SUITE, "debian", { busybox: "1.37-6", glibc: "2.41-12" }],
+    ["debian", "forky", "debian", { "docker.io": "28.5-1" }],
     ["ubuntu", RELEASE, "ubuntu", { glibc: RELEASED, seabios: "1.16.3-2" }],
     ["ubuntu", `${RELEASE}-updates`, "ubuntu", { glibc: UPDATED }],
     ["security", `${RELEASE}-security`, "ubuntu", { glibc: PATCHED }],
@@ -96,6 +97,7 @@ const requestsTo = (address: string): string[] => requests.filter(path => path.s
 test("a package of the guest comes from the guest's mirror alone", async () => {
     configureUbuntu();
     await expectDownload("busybox", "1.37-6");
+    await expectDownload("docker.io", "28.5-1");
     expect(requests).toEqual(requestsTo("debian"));
 });
 

@@ -9,6 +9,7 @@ import {
     readWishes,
     type ImageLock,
 } from "../../../../src/image/builder/pins/lock";
+import { parseWish } from "../../../../src/image/builder/pins/other-suites";
 import { normalizedName } from "../../../../src/sandbox/internet/package-indexes/python-index";
 
 const small = (changes: Partial<ImageLock["debian"]> = {}): ImageLock => ({
@@ -33,7 +34,7 @@ const small = (changes: Partial<ImageLock["debian"]> = {}): ImageLock => ({
 describe("lock file", () => {
     test("the lock in the repository is valid and covers everything that is wanted", async () => {
         const [lock, wishes] = await Promise.all([readLock(), readWishes()]);
-        for (const name of wishes.guest) expect(lock.debian.guest).toHaveProperty([name]);
+        for (const { name } of wishes.guest.map(parseWish)) expect(lock.debian.guest).toHaveProperty([name]);
         for (const [image, names] of Object.entries(wishes.images))
             for (const name of names)
                 expect({ ...lock.debian.base, ...lock.debian.images[image] }).toHaveProperty([name]);

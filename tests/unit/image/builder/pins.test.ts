@@ -8,6 +8,7 @@ import { versionGone } from "../../../../src/image/builder/pins/archive/download
 import { parsePackages } from "../../../../src/image/builder/pins/archive/stanzas";
 import type { Debian, SuiteLists } from "../../../../src/image/builder/pins/debian";
 import { readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
+import { parseWish } from "../../../../src/image/builder/pins/other-suites";
 import { readPins, renewPins as renewWith } from "../../../../src/image/builder/pins/pins";
 import * as wheels from "../../../../src/image/builder/pins/wheels";
 import { resolveDebItem } from "../../../../src/image/builder/pins/resolve-debian";
@@ -35,10 +36,12 @@ afterEach(() => {
 
 const HASH = "9".repeat(64);
 
+const namesOf = (wishes: string[]): string[] => wishes.map(wish => parseWish(wish).name);
+
 /** A mirror after the next point release: each package has one version, "99:1", and no dependencies. */
 async function laterMirror(): Promise<Debian> {
     const { guest, base, archive, tools, kernel, archiveNeeds, images } = await readWishes();
-    const wanted = [guest, base, archive, tools, Object.entries(archiveNeeds), Object.values(images)];
+    const wanted = [namesOf(guest), base, archive, tools, Object.entries(archiveNeeds), Object.values(images)];
     const stanza = (name: string, more = "") =>
         `Package: ${name}\nVersion: 99:1\nFilename: pool/${name}.deb\nSize: 1\nSHA256: ${HASH}\n${more}`;
     const listsOf = (stanzas: string[]): SuiteLists => ({
@@ -67,7 +70,9 @@ test("without pins of its own a machine builds what the lock says", async () => 
 test("the mirror's current versions replace the lock on this machine, and the changes are reported", async () => {
     const changes = await renewPins(await laterMirror());
     const { lock, wishes } = await readPins();
-    expect(lock.debian.guest).toEqual(Object.fromEntries(["bash", "apt", ...wishes.guest].map(name => [name, "99:1"])));
+    expect(lock.debian.guest).toEqual(
+        Object.fromEntries(["bash", "apt", ...namesOf(wishes.guest)].map(name => [name, "99:1"])),
+    );
     expect(lock.debian.base).toEqual({ bash: "99:1", apt: "99:1" });
     expect(lock.debian.images.nginx).toEqual(Object.fromEntries(wishes.images.nginx!.map(name => [name, "99:1"])));
     for (const name of ["curl", "cowsay", "perl-modules-5.40"])
@@ -89,6 +94,38 @@ async function mirrorWith(name: string, version: string): Promise<Debian> {
     }
     return { ...mirror, lists };
 }
+
+/** `laterMirror`, whose testing suite has these in version "100:1", with their further fields. undefined: it lacks one. */
+async function mirrorWithTesting(fields: Record<string, string | undefined>): Promise<Debian> {
+    const mirror = await laterMirror();
+    async function lists(suite?: string): Promise<SuiteLists> {
+        const current = await mirror.lists();
+        if (suite === undefined) return current;
+        const packages = new Map(current.packages);
+        for (const [name, more] of Object.entries(fields)) {
+            const stanza = `Package: ${name}\nVersion: 100:1\nFilename: pool/new/${name}.deb\nSize: 1\nSHA256: ${HASH}\n${more}`;
+            if (more === undefined) packages.delete(name);
+            else packages.set(name, parsePackages(stanza).get(name)!);
+        }
+        return { ...current, packages };
+    }
+    return { ...mirror, lists };
+}
+
+test("Docker comes from the testing suite, with only those dependencies that the stable one lacks", async () => {
+    await renewPins(await mirrorWithTesting({ "docker.io": "Depends: runc, brand-new", runc: "", "brand-new": "" }));
+    const { guest, files } = (await readPins()).lock.debian;
+    expect(guest).toMatchObject({ "docker.io": "100:1", "brand-new": "100:1", runc: "99:1" });
+    expect(files["docker.io=100:1"]).toBe(`${HASH} 1 pool/new/docker.io.deb`);
+});
+
+test.each([
+    ["image.no-package", { "docker.io": undefined }],
+    ["image.unresolvable", { "docker.io": "Depends: runc (>= 100:1)", runc: "" }],
+])("a testing suite whose Docker does not fit changes no pin: %s", async (code, fields) => {
+    await expect(renewPins(await mirrorWithTesting(fields))).rejects.toMatchObject({ code });
+    expect((await readPins()).lock).toEqual(await readLock());
+});
 
 const outdated = { code: "image.mirror-outdated" };
 

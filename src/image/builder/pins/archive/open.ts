@@ -49,7 +49,7 @@ export function openDebian({ lock, fingerprints, transport = hostTransport, log,
     return {
         files: async versions => pool.get(await locate(versions)),
         download: async (versions, folder) => copy(await locate(versions), folder),
-        lists: () => lists(SUITE),
+        lists: (suite = SUITE) => lists(suite),
     };
 }
 
