@@ -11,6 +11,8 @@ import { readFrozen } from "../../image/headless/frozen/folder";
 import { withFrozenCourses } from "../../image/headless/frozen/scope";
 import { openHeadless } from "../../image/headless/headless";
 import { usage } from "../../shared/node/usage";
+import { RefusalWatch } from "../../machine/docker/too-new";
+import { inEnglish } from "../../shared/i18n/translate";
 import { instructionsOf } from "../../machine/machine";
 import { packsOfLesson } from "../../authoring/lesson-packs";
 import { hostOfTerminal } from "../../course/format/cluster-setup/cluster";
@@ -145,25 +147,33 @@ async function runIn(guest: Awaited<ReturnType<typeof openHeadless>>, argv: stri
     const before = await instructionsOf(guest.machine);
     const started = performance.now();
     const child = await guest.agent.spawn(argv, { cwd: "/workspace" });
+    const refusal = new RefusalWatch();
+    const [output, errors] = [refusal.watch(child.stdout), refusal.watch(child.stderr)];
+    const printVersions = async (): Promise<void> => {
+        const note = await refusal.note(guest.agent);
+        if (note) console.error(inEnglish(note));
+    };
     if (json) {
         await child.stdin.close();
         const [stdout, stderr, code] = await Promise.all([
-            new Response(child.stdout).text(),
-            new Response(child.stderr).text(),
+            new Response(output).text(),
+            new Response(errors).text(),
             child.exit,
         ]);
         const seconds = Math.round(performance.now() - started) / 1000;
         const instructions = (await instructionsOf(guest.machine)) - before;
         console.log(JSON.stringify({ code, stdout, stderr, seconds, instructions }));
+        await printVersions();
         return code;
     }
     if (process.stdin.isTTY) await child.stdin.close();
     else passInput(child.stdin);
     const [, , code] = await Promise.all([
-        passOutput(child.stdout, process.stdout),
-        passOutput(child.stderr, process.stderr),
+        passOutput(output, process.stdout),
+        passOutput(errors, process.stderr),
         child.exit,
     ]);
+    await printVersions();
     return code;
 }
 

@@ -1,5 +1,6 @@
 /** Tests a project's files in a fresh machine. The page, `check`, `solve`, `grades` and class servers all do it here. */
 import { isBusy } from "../../machine/busy";
+import { tooNewNote } from "../../machine/docker/too-new";
 import type { Guest } from "../../machine/guest/guest";
 import { isSandboxBusy } from "../../machine/guest/sandbox-busy";
 import { abortable } from "../../shared/async/abort";
@@ -192,7 +193,12 @@ class ItemTester {
                   sentences(doubt, msg("The test said: {reason}", { reason: found.text ?? found.why ?? "" })),
                   found.log,
               )
-            : found;
+            : this.#withVersions(found);
+    }
+
+    async #withVersions(failed: ShownItem): Promise<ShownItem> {
+        const note = await tooNewNote(this.guest.agent, failed.log ?? "");
+        return note ? result("failed", sentences(failed.text ?? failed.why, note), failed.log) : failed;
     }
 
     /** `timeout`: the milliseconds for which it waited in vain, if it failed by that. */

@@ -12,8 +12,8 @@ export type EngineSocket = Pick<Agent, "http">;
 export const engineSocket = { network: "unix", path: "/run/docker.sock" } as const satisfies Address;
 
 /**
- * The API of Docker 24 and 25, which 26.1 speaks too. It is asked for by name, so that an engine of another age refuses
- * it.
+ * The API of Docker 26, which checkpoints of earlier releases have and newer engines speak too. It is asked for by name,
+ * so that both answer alike.
  */
 const base = "http://docker/v1.45";
 

@@ -11,6 +11,7 @@ import { onHost, terminalsOn } from "../../../machine/guest/cluster-access/on-ho
 import type { Guest } from "../../../machine/guest/guest";
 import type { TerminalShell } from "../../ui/sandbox";
 import { timeCommand, type TimedCommand } from "../startup/marks";
+import { withTooNewNotes } from "./too-new-notes";
 
 export interface ShellPlace {
     terminal: number;
@@ -128,12 +129,16 @@ export class SessionShells {
         const { state } = shell.state;
         if (state.kind === "running") started(state.command);
         shell.exit.then(ended, ended); // closed while a command was running: its end is not reported
-        return reportingInput(shell, listener);
+        return reportingInput(shell, withTooNewNotes(shell, agent), listener);
     }
 }
 
-const reportingInput = (shell: TerminalShell, listener: Pick<ShellsListener, "typed">): TerminalShell => ({
-    output: shell.output,
+const reportingInput = (
+    shell: TerminalShell,
+    output: TerminalShell["output"],
+    listener: Pick<ShellsListener, "typed">,
+): TerminalShell => ({
+    output,
     exit: shell.exit,
     state: shell.state,
     events: shell.events,
