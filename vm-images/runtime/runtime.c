@@ -1,8 +1,7 @@
 /* The OCI runtime that the engine calls. It is crun, three times faster than runc, made to look like runc:
  *
- *   the network hook   Docker 26 joins a container to its network by an OCI hook that runs the whole dockerd binary a second time: 268 M
- *                      guest instructions of the 500 M of a `docker run`. On `create` (the engine) and `run` (BuildKit) the hook is
- *                      pointed at setkey, which does the same in a few thousand. Docker 28 has no such hook
+ *   the network hook   BuildKit joins the container of each RUN to its network by an OCI hook that runs the whole dockerd binary a
+ *                      second time. The hook is pointed at setkey, which does the same in a few thousand guest instructions
  *   errors             the engine tells by runc's words what went wrong: 127 for a program that is not there, 126 for one that may not be
  *                      run, 125 for all else. When crun fails, crun-errors.so calls this program again: it writes runc's words if it
  *                      knows them, and otherwise has runc do what crun could not, or say why it cannot either

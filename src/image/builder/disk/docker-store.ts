@@ -1,6 +1,6 @@
 /**
  * Writes images into the engine's store as a pull would leave them, so that no engine has to run during a build. This is
- * the private format of Docker 26 with overlay2: after an upgrade of the engine, run tests/machine/preloaded-layers.test.ts.
+ * the private format of Docker 26 to 28 with overlay2: after an upgrade of the engine, run tests/machine/preloaded-layers.test.ts.
  */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";

@@ -10,7 +10,7 @@ export interface ContainerImage {
     folder: string;
     /** The Debian package whose version the image takes. */
     versionOf?: string;
-    /** The image's version where no package has it. For docker/dockerfile: that of the front end in Debian's docker.io (BuildKit 0.13). */
+    /** The image's version where no package has it. For docker/dockerfile: that of the front end in Debian's docker.io (BuildKit 0.25). */
     version?: string;
     /** Other tags of the same image; the full version is always one and need not be listed. */
     tags?: readonly string[];
@@ -408,9 +408,9 @@ export const containerImages: readonly ContainerImage[] = [
         ref: "docker/dockerfile:1",
         folder: "dockerfile",
         on: "scratch",
-        version: "1.7",
-        tags: ["latest", "1.7"],
-        contents: "the engine's own Dockerfile front end (1.7), for # syntax lines",
+        version: "1.19",
+        tags: ["latest", "1.19"],
+        contents: "the engine's own Dockerfile front end (1.19), for # syntax lines",
         preloaded: "nothing",
     },
 ];

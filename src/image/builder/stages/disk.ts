@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { parseCatalogue } from "../../../sandbox/internet/hub/catalogue";
 import { familiarImage } from "../../../shared/domain/image-reference";
 import { root } from "../../../shared/node/project";
+import { patchDocker } from "../disk/docker-patches";
 import { DockerStore, UnfitLayer, type StoreImage } from "../disk/docker-store";
 import { writeExt4 } from "../disk/ext4-writer";
 import { trustOnlySandbox } from "../dpkg/authorities";
@@ -106,6 +107,8 @@ async function guestTree(parts: DiskParts, versions: Versions): Promise<Tree> {
     await addHostFiles(tree, OVERLAY, "/");
     tree.mkdir("/workspace");
     tree.symlink("/etc/localtime", "/usr/share/zoneinfo/Etc/UTC");
+
+    patchDocker(tree);
 
     await install(parts.agent, "agent", `${OWN}/agent`);
     await install(parts.runtime, "runtime", `${OWN}/runtime`);

@@ -28,7 +28,7 @@ export async function readBase(
         ...(manifest.bios ? [biosSection(await readFile(join(folder, manifest.bios.path)))] : []),
         {
             title: "The VM's disk",
-            remark: "Debian's docker, dockerd and docker-proxy (Apache-2.0) are changed to load at a fixed address.",
+            remark: "Drydock changes a few instructions in Debian's Docker programs (Apache-2.0): see src/image/builder/disk/docker-patches.ts.",
             components: guest,
         },
         ...ownProgram("The guest agent", await disk?.file("/usr/libexec/drydock/agent")),

@@ -19,7 +19,7 @@ const shelf = new Map<string, string[]>([
     ["library/openjdk", ["21", "21-jdk"]],
     ["library/gcc", ["latest", "14"]],
     ["library/registry", ["2", "latest"]],
-    ["docker/dockerfile", ["1", "1.7", "latest"]],
+    ["docker/dockerfile", ["1", "1.19", "latest"]],
 ]);
 const full = new Map([...shelf, ["library/mariadb", ["11.8"]], ["library/php", ["8.4-apache"]]]);
 
