@@ -228,7 +228,7 @@ twice:
     container.too-many: "More than two containers from this image are running. List them with `docker ps`, and remove the extra ones with `docker rm -f`."
   observe:
     clash:
-      prints: "Bind for 0.0.0.0:8000 failed: port is already allocated"
+      prints: ":8000 failed: port is already allocated"
   wrong:
     - name: one container with both ports
       run: ["docker rm -f $(docker ps -q)", "docker run -d --name both -p 7000:5000 -p 8000:5000 docker-flask:1.0"]

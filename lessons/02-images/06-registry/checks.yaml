@@ -182,7 +182,7 @@ friday:
     back:
       prints: "Downloaded newer image for localhost:5000/speech:1.0"
     hub:
-      prints: ["repository speech not found", "busybox"]
+      prints: ["repository speech not found", "speech:1.0 is not in this sandbox"]
       lacks: "localhost:5000"
       proves: { asked: hub }
     tidy:

@@ -38,9 +38,9 @@ export function endOf({ printed = "" }: CommandRecord): string {
 
 /** The engine's refusal to publish a port. One of the two groups has its number. */
 export const PORT_TAKEN =
-    /Bind for \S+?:(\d+) failed: port is already allocated|listen tcp\S* \S*?:(\d+): bind: address already in use/;
+    /Bind for \S+?:(\d+) failed: port is already allocated|(?:listen tcp\S*|bind host port(?: for)?) (?:\[\S*?\]|[\d.]*):(\d+)\S*:(?: bind:)? address already in use/;
 
-/** In the order in which a student can fix them. */
+/** In the order in which a student can fix them. They match Docker 26 too, which checkpoints of earlier releases have. */
 const known: [pattern: RegExp, explain: Explain][] = [
     [
         /no space left on device/i,
@@ -61,9 +61,12 @@ const known: [pattern: RegExp, explain: Explain][] = [
                 "The Docker engine was not running. It restarts automatically: wait a few seconds, then run the command again.",
             ),
     ],
-    [/"docker (?:buildx |image )?build" requires exactly 1 argument/, (_, { command }) => folderOfBuild(command)],
     [
-        /"docker ([\w ]+)" requires (?:exactly|at least) \d+ arguments?/,
+        /["']docker (?:buildx |image )?build["'] requires (?:exactly )?1 argument/,
+        (_, { command }) => folderOfBuild(command),
+    ],
+    [
+        /["']docker ([\w ]+)["'] requires (?:exactly |at least )?\d+ arguments?/,
         ([, name]) => msg("`docker {subcommand}` needs an argument: add the name after it.", { subcommand: name! }),
     ],
     [

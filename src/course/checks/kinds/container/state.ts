@@ -4,6 +4,7 @@ import type { ContainerDetails } from "../../../../machine/docker/docker";
 import type { CheckContext, RunningCommand } from "../../check";
 import { fail } from "./failures";
 import { adviceFromLog } from "../../explain/app-log";
+import { PORT_TAKEN } from "../../explain/command-error";
 import { parseCommand, splitLine } from "../../shell/command-line";
 import { imageDetails, allContainers, callOf, logOf } from "../../inspect/look";
 import type { Fail } from "../../outcome";
@@ -263,10 +264,7 @@ async function notStarted(details: ContainerDetails, context: CheckContext): Pro
             expected,
             found: details.state,
         });
-    const taken =
-        /Bind for \S+?:(\d+) failed: port is already allocated|listen tcp\d? \S*?:(\d+): bind: address already in use/.exec(
-            error,
-        );
+    const taken = PORT_TAKEN.exec(error);
     if (taken) {
         const port = Number(taken[1] ?? taken[2]);
         const holder = (await allContainers(context)).find(
