@@ -91,12 +91,16 @@ func goSymbols(program *elf.File, content []byte) symbols {
 	// the table begins its own section, or lies aligned in a shared one
 	table := content[section.Offset:][:section.Size]
 	word := func(at uint32) uint32 { return binary.LittleEndian.Uint32(table[at:]) }
-	for word(0) != 0xfffffff1 || word(4) != 0x04010000 {
+	for word(0) != 0xfffffff1 || word(4) != 0x08010000 {
 		if table = table[32:]; len(table) < 64 {
 			return nil
 		}
 	}
-	count, text, names, functions := int(word(8)), cmp.Or(word(16), uint32(program.Section(".text").Addr)), word(20), word(36)
+	count, text, names, functions := int(word(8)), cmp.Or(word(24), uint32(program.Section(".text").Addr)), word(32), word(64)
+	// newer versions of Go leave the code's address out of the header, and have it in runtime.moduledata
+	if module := program.Section(".go.module"); module != nil {
+		text = binary.LittleEndian.Uint32(content[module.Offset+176:])
+	}
 	return func(address uint64) string {
 		at := sort.Search(count+1, func(i int) bool { return text+word(functions+8*uint32(i)) > uint32(address) }) - 1
 		if at < 0 || at == count {
