@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from "vitest";
-import { tooNewNote } from "../../../src/machine/docker/too-new";
+import { tooNewNote } from "../../../src/machine/guest/too-new";
 import { instructionsOf } from "../../../src/machine/machine";
 import { inEnglish } from "../../../src/shared/i18n/translate";
 import { nativeIfPossible } from "../machine";
