@@ -11,7 +11,7 @@ import { readFrozen } from "../../image/headless/frozen/folder";
 import { withFrozenCourses } from "../../image/headless/frozen/scope";
 import { openHeadless } from "../../image/headless/headless";
 import { usage } from "../../shared/node/usage";
-import { RefusalWatch } from "../../machine/guest/too-new";
+import { RefusalWatch } from "../../course/checks/explain/too-new";
 import { inEnglish } from "../../shared/i18n/translate";
 import { instructionsOf } from "../../machine/machine";
 import { packsOfLesson } from "../../authoring/lesson-packs";

@@ -1,6 +1,6 @@
 /** Tests a project's files in a fresh machine. The page, `check`, `solve`, `grades` and class servers all do it here. */
 import { isBusy } from "../../machine/busy";
-import { tooNewNote } from "../../machine/guest/too-new";
+import { tooNewNote } from "../checks/explain/too-new";
 import type { Guest } from "../../machine/guest/guest";
 import { isSandboxBusy } from "../../machine/guest/sandbox-busy";
 import { abortable } from "../../shared/async/abort";

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from "vitest";
-import { tooNewNote } from "../../../src/machine/guest/too-new";
+import { tooNewNote } from "../../../src/course/checks/explain/too-new";
 import { instructionsOf } from "../../../src/machine/machine";
 import { inEnglish } from "../../../src/shared/i18n/translate";
 import { nativeIfPossible } from "../machine";

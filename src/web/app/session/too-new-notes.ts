@@ -1,6 +1,6 @@
 import type { Agent } from "../../../machine/agent/agent";
 import type { Shell } from "../../../machine/agent/shell";
-import { tooNewNote } from "../../../machine/guest/too-new";
+import { tooNewNote } from "../../../course/checks/explain/too-new";
 import { concatBytes, encodeText, type Bytes } from "../../../shared/bytes/bytes";
 import type { Message } from "../../../shared/i18n/message";
 import { translate } from "../../../shared/i18n/translate";

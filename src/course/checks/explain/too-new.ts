@@ -1,7 +1,7 @@
 /** Docker names a flag or a Compose key that it does not know, but not its own version, which is often the reason. */
-import { decodeText, type Bytes } from "../../shared/bytes/bytes";
-import { list, msg, type Message } from "../../shared/i18n/message";
-import type { Agent } from "../agent/agent";
+import { decodeText, type Bytes } from "../../../shared/bytes/bytes";
+import { list, msg, type Message } from "../../../shared/i18n/message";
+import type { Agent } from "../../../machine/agent/agent";
 
 /** Each has what was refused as its group. Checkpoints of earlier releases have Docker 26, with other words. */
 const REFUSALS = [
