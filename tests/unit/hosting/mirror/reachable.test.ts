@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Reachability } from "../../../../src/hosting/mirror/reachable";
 
 const connect = vi.hoisted(() => vi.fn());
-vi.mock("node:net", () => ({ connect }));
+vi.mock(import("node:net"), async original => ({ ...(await original()), connect }));
 
 const url = new URL("https://registry.example/");
 
@@ -15,9 +15,14 @@ const connectionsEmit = (event: "connect" | "error") =>
         return socket;
     });
 
-beforeEach(() => void vi.useFakeTimers());
+beforeEach(() => {
+    vi.useFakeTimers();
+    vi.stubEnv("no_proxy", "other.example");
+    for (const name of ["https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"]) vi.stubEnv(name, "");
+});
 afterEach(() => {
     vi.useRealTimers();
+    vi.unstubAllEnvs();
     connect.mockReset();
 });
 
@@ -32,7 +37,17 @@ test("a request that hangs fails with the connection, the next ones fail at once
     expect(request).toHaveBeenCalledOnce();
     await vi.advanceTimersByTimeAsync(15_000);
     expect(await reachability.guard(url, () => Promise.resolve("back"))).toBe("back");
-    expect(connect.mock.calls).toEqual([[443, "registry.example"]]);
+    expect(connect.mock.calls).toMatchObject([[{ host: "registry.example", port: 443 }]]);
+});
+
+test("with a proxy, it is the proxy that must accept connections, and a slow line gets time for each address", async () => {
+    vi.stubEnv("https_proxy", "http://proxy.example:3128");
+    connectionsEmit("connect");
+    void new Reachability().guard(url, () => new Promise(() => undefined));
+    await vi.advanceTimersByTimeAsync(300);
+    expect(connect.mock.calls).toMatchObject([
+        [{ host: "proxy.example", port: 3128, autoSelectFamilyAttemptTimeout: 1500 }],
+    ]);
 });
 
 test("a slow upstream that accepts connections is waited for", async () => {
