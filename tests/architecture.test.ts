@@ -19,6 +19,7 @@ const allowed: Record<string, readonly string[]> = {
     "machine/docker": ["machine/agent", "machine", "shared"],
     "machine/guest": ["machine/docker", "machine/agent", "machine", "shared"],
     "sandbox/internet": ["shared"],
+    "sandbox/relay": ["sandbox/internet", "machine/agent", "shared"],
     "sandbox/network-faults": ["machine/docker", "machine/agent", "shared"],
     "sandbox/cluster-state": ["sandbox/network-faults", "machine/docker", "machine/agent", "shared"],
     "sandbox/inspector": ["machine/docker", "machine/agent", "shared"],
@@ -40,6 +41,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "course/project": [
+        "sandbox/relay",
         "course/runner",
         "course/checks",
         "course/workspace",
@@ -67,7 +69,15 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "image/licenses": ["image/builder", "image/store", "sandbox/internet", "machine", "shared/node", "shared"],
-    "image/headless": ["image/store", "sandbox/internet", "machine/guest", "machine", "shared/node", "shared"],
+    "image/headless": [
+        "sandbox/relay",
+        "image/store",
+        "sandbox/internet",
+        "machine/guest",
+        "machine",
+        "shared/node",
+        "shared",
+    ],
     "authoring/lint": ["course/checks", "course/format", "sandbox/internet", "shared"],
     "authoring/solver": [
         "course/project",
@@ -114,6 +124,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "hosting/server": ["image/store", "shared/node", "shared"],
     "hosting/gateway": [
+        "sandbox/relay",
         "hosting/server",
         "image/headless",
         "image/store",
@@ -124,6 +135,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "hosting/sandboxes": [
+        "sandbox/relay",
         "hosting/gateway",
         "hosting/server",
         "image/headless",
@@ -135,6 +147,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "hosting/outbound": ["shared"],
+    "hosting/relay": ["hosting/outbound", "hosting/server", "sandbox/relay", "machine/agent", "shared"],
     "hosting/mirror": [
         "hosting/outbound",
         "hosting/server",
@@ -210,6 +223,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "classroom/lti": ["classroom/api", "shared"],
     "classroom/server": [
+        "hosting/relay",
         "authoring",
         "classroom/git",
         "course/project",
@@ -230,6 +244,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "classroom/verify": [
+        "sandbox/relay",
         "shared/node",
         "course/project",
         "classroom/outline",
@@ -264,6 +279,7 @@ const allowed: Record<string, readonly string[]> = {
     "web/offline": ["hosting/site", "course/format", "sandbox/internet", "machine", "shared"],
     "web/embed": ["shared"],
     "web/ui": [
+        "sandbox/relay",
         "course/project",
         "course/links",
         "web/offline",
@@ -300,6 +316,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "web/app": [
+        "sandbox/relay",
         "course/project",
         "course/links",
         "web/embed",
@@ -333,6 +350,8 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     cli: [
+        "hosting/relay",
+        "sandbox/relay",
         "course/links",
         "course/runner",
         "course/workspace",
@@ -378,7 +397,7 @@ const owners: Record<string, readonly string[]> = {
     zstddec: ["machine", "image/builder", "image/licenses"],
     "workbox-precaching": ["web/offline"],
     "workbox-routing": ["web/offline"],
-    ws: ["hosting/gateway", "hosting/sandboxes", "classroom/server"],
+    ws: ["hosting/gateway", "hosting/relay", "hosting/sandboxes", "classroom/server"],
     "@kubernetes/client-node": ["hosting/sandboxes"],
     undici: ["hosting/outbound"],
     "prom-client": ["hosting/sandboxes"],

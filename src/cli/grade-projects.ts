@@ -11,6 +11,7 @@ import { filesOf } from "../course/format/file-tree";
 import { readFrozen } from "../image/headless/frozen/folder";
 import { withFrozenCourses } from "../image/headless/frozen/scope";
 import { currentImage } from "../image/store/current-image";
+import { openRelays } from "./internet";
 import { openMirror, type MirrorSettings } from "./mirror";
 import { withSandboxMachines, type SandboxSettings } from "./sandboxes";
 
@@ -60,10 +61,12 @@ export async function testAll(projects: readonly ClassProject[], settings: Setti
         import("./build/on-demand"),
     ]);
     const mirror = await openMirror(settings.mirror);
+    const relays = await openRelays(settings.mirror);
     await withSandboxMachines(settings.sandboxes, machines => {
         const options = {
             sandboxes: machines && new SandboxRouter(machines),
             mirror,
+            relays,
             buildPack,
             milliseconds: settings.milliseconds,
         };

@@ -6,6 +6,7 @@ import type { PullThrough } from "../hosting/mirror/pull-through";
 import { readHubLogin } from "../hosting/mirror/hub-login";
 import { KINDS } from "../hosting/mirror/upstream";
 import { chooseUpstreams, problemOf, upstreamChooser, type UpstreamChoices } from "../hosting/mirror/upstreams";
+import { internetFlags, internetHelp, internetSettings, type InternetSettings, type InternetValues } from "./internet";
 
 const DEFAULT_MEGABYTES = 4096;
 
@@ -14,6 +15,7 @@ export const mirrorFlags = {
     "mirror-size": { type: "string" },
     "mirror-from": { type: "string", multiple: true },
     "mirror-allow": { type: "string", multiple: true },
+    ...internetFlags,
 } as const;
 
 export const mirrorHelp = `Any public package, fetched once (docs/reference/mirror.md):
@@ -24,14 +26,17 @@ export const mirrorHelp = `Any public package, fetched once (docs/reference/mirr
                           ${KINDS.join(", ")}
   --mirror-allow ORIGIN   a further host to which upstreams may redirect or link. May be repeated
 
-DRYDOCK_DOCKER_HUB_USER, with DRYDOCK_DOCKER_HUB_TOKEN or DRYDOCK_DOCKER_HUB_TOKEN_FILE, logs the mirror in to Docker Hub.`;
+DRYDOCK_DOCKER_HUB_USER, with DRYDOCK_DOCKER_HUB_TOKEN or DRYDOCK_DOCKER_HUB_TOKEN_FILE, logs the mirror in to Docker Hub.
+
+${internetHelp}`;
 
 export interface MirrorSettings extends UpstreamChoices {
     /** Bytes. */
     limit: number;
+    internet?: InternetSettings;
 }
 
-interface Values {
+interface Values extends InternetValues {
     mirror?: boolean | undefined;
     "mirror-size"?: string | undefined;
     "mirror-from"?: string[] | undefined;
@@ -40,7 +45,9 @@ interface Values {
 
 /** undefined without --mirror, unless the page `mayOffer` the mirror to this computer's user. Throws "cli.usage". */
 export function mirrorSettings(command: string, values: Values, mayOffer = false): MirrorSettings | undefined {
-    if (!values.mirror && !mayOffer) {
+    const isGiven = values.mirror === true || values.internet === true;
+    const internet = internetSettings(command, values, mayOffer && !isGiven);
+    if (!isGiven && !mayOffer) {
         const stray = (["mirror-size", "mirror-from", "mirror-allow"] as const).find(
             flag => values[flag] !== undefined,
         );
@@ -61,20 +68,28 @@ export function mirrorSettings(command: string, values: Values, mayOffer = false
     const allow = values["mirror-allow"] ?? [];
     if (allow.some(origin => problemOf(origin) !== undefined || new URL(origin).pathname !== "/"))
         throw usage(command, "--mirror-allow takes a scheme and a host, such as https://files.example.org");
-    return { limit: Number(size) * 2 ** 20, from, allow, ...(!values.mirror && { isPersonal: true }) };
+    return {
+        limit: Number(size) * 2 ** 20,
+        from,
+        allow,
+        ...(internet && { internet }),
+        ...(!isGiven && { isPersonal: true }),
+    };
 }
 
 /** Prints the upstreams on standard error. Rejects with "mirror.login". */
 export async function openMirror(settings: MirrorSettings | undefined): Promise<PullThrough | undefined> {
     if (!settings) return undefined;
-    const [{ hostClients }, { openPullThrough }] = await Promise.all([
+    const [{ hostClients }, { openPullThrough }, { publicFetch }] = await Promise.all([
         import("../hosting/mirror/host-clients"),
         import("../hosting/mirror/pull-through"),
+        import("../hosting/outbound/fetch"),
     ]);
     const login = await readHubLogin(process.env);
     const cache = {
         folder: join(cacheFolder(), "mirror"),
         limit: settings.limit,
+        anyRegistry: settings.internet && settings.from.images !== "off" ? publicFetch(settings.internet) : undefined,
         tell: (text: string) => console.error(text),
     };
     if (settings.isPersonal) {

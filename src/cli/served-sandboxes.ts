@@ -4,7 +4,8 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { lessonsOf } from "../authoring/lesson-packs";
 import { readCourses } from "../authoring/course-folder";
-import { inCourse, PLAYGROUND, usesFrozenOf } from "../course/format/lesson-address";
+import { courseOf, inCourse, PLAYGROUND, usesFrozenOf } from "../course/format/lesson-address";
+import type { Relays } from "../hosting/relay/relays";
 import type { SandboxService } from "../hosting/sandboxes/service";
 import type { ServedPacks } from "../hosting/server/pack-routes";
 import { readFrozen } from "../image/headless/frozen/folder";
@@ -22,13 +23,14 @@ interface Served {
     /** The folders of the courses beside Drydock's own. */
     courses: string[];
     mirror: Mirror | undefined;
+    relays?: Relays | undefined;
     packs: ServedPacks | undefined;
 }
 
 /** Prints what the sandboxes can do on standard error. Rejects with "sandboxes.*" unless one starts and is isolated. */
 export async function openSandboxes(
     settings: SandboxSettings | undefined,
-    { courses, mirror, packs }: Served,
+    { courses, mirror, relays, packs }: Served,
 ): Promise<SandboxService | undefined> {
     if (!settings) return undefined;
     const { openService } = await import("../hosting/sandboxes/open");
@@ -42,12 +44,19 @@ export async function openSandboxes(
             ...(await readFrozen(course)),
         })),
     );
+    const isOwnWork = (lesson: string): boolean => lesson === PLAYGROUND || projects.includes(lesson);
+    const served = [undefined, ...read.map(({ about }) => about.id)];
     console.error("Checking a sandbox ...");
     const service = await openService(
         settings,
         {
             mirror,
-            prefersMirror: lesson => lesson === PLAYGROUND || projects.includes(lesson),
+            relay: relays && {
+                client: () => relays.client(),
+                isOwnWork,
+                isImported: lesson => !served.includes(courseOf(lesson)),
+            },
+            prefersMirror: isOwnWork,
             frozenFor: async lesson => frozen.filter(({ id }) => usesFrozenOf(lesson, id)),
             buildPack: packs && (pack => awaitPack(packs, pack)),
         },

@@ -26,14 +26,14 @@ test("a student fetches a real image, fills the disk, reloads, and gets more mem
     onTestFinished(() => visit.close());
     const { page, student } = visit;
     const run = async (command: string) => (await student.type(command, { timeout: SLOW })).code;
-    const question = page.getByRole("alertdialog", { name: "Fetch through this computer?" });
+    const question = page.getByRole("alertdialog", { name: "Give the machine internet access?" });
     await student.open(visit.url, "playground");
 
     await step("the pull waits for the click, and then continues", async () => {
         const pull = run("docker pull -q mongo:8");
         await question.waitFor({ timeout: SLOW });
         expect(upstream.registry.asked).toEqual([]);
-        await question.getByRole("button", { name: "Fetch" }).click();
+        await question.getByRole("button", { name: "Allow" }).click();
         expect(await pull).toBe(0);
         await expect.poll(() => student.terminalText()).toContain("mongo:8 is the real image, from the mirror.");
     });

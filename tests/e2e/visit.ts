@@ -41,7 +41,7 @@ export class Visit extends LessonPage {
         native = false,
         touch = false,
         courses = undefined as ServerOptions["courses"],
-        served = {} as Pick<ServerOptions, "routes" | "config">,
+        served = {} as Pick<ServerOptions, "routes" | "config" | "upgrade">,
     } = {}): Promise<Visit> {
         const { folder } = await currentImage();
         const hosted = native && nativeIfPossible ? new TestGateway() : undefined;
@@ -51,7 +51,7 @@ export class Visit extends LessonPage {
             image: folder,
             courses,
             ...served,
-            upgrade: hosted?.upgrade,
+            upgrade: hosted?.upgrade ?? served.upgrade,
         });
         const browser = await openBrowser({ touch });
         const url = new URL(hosted ? nativeAddress(server.url, hosted.guests.secret) : server.url);

@@ -4,6 +4,7 @@ import { LIMITS as CLASS } from "../../src/classroom/api/limits";
 import { BACKUP_LIMIT } from "../../src/classroom/backup/backup-file";
 import { HAND_IN_LIMIT, HAND_IN_UNPACKED_LIMIT, RECORDING_LIMIT } from "../../src/classroom/hand-in/hand-in";
 import { TEXT_LIMIT } from "../../src/classroom/hand-in/recorder/append";
+import { RELAY_LIMITS as RELAY } from "../../src/hosting/relay/limits";
 import { EVENT_LIMIT } from "../../src/classroom/hand-in/recording";
 import { LIVE_LIMITS as LIVE } from "../../src/classroom/api/live/protocol";
 import { STUDENT_SOURCE_LIMIT } from "../../src/classroom/server/data/pass-sources";
@@ -163,6 +164,15 @@ const sections: Record<string, Row[]> = {
         ["The list of those", binary(RECORDS.bytes)],
         ["Unread input", binary(SESSION.unread), CUT],
         ["Cancelled requests that still wait", REQUESTS.waiting, CUT],
+    ],
+    "The relay": [
+        ["Open connections and look-ups of a student, a sandbox, a command or else an IP address", RELAY.connections],
+        ["New ones in a second", RELAY.attempts, WAITS],
+        ["Their megabytes in a second", RELAY.bytes / 1e6, WAITS],
+        ["Open connections of all together", RELAY.allConnections],
+        ["Connected pages", RELAY.sockets],
+        ["Seconds to connect", RELAY.connectTimeout / 1000],
+        ["Minutes without a byte", RELAY.idleTimeout / 60_000, "The connection is reset."],
     ],
 };
 

@@ -5,8 +5,10 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
+	"crypto/sha1"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/binary"
 	"fmt"
 	"math/big"
 	"net"
@@ -45,6 +47,20 @@ func readAuthority(folder string) (*authority, error) {
 		return nil, err
 	}
 	return &authority{certificate: certificate, key: pair.PrivateKey.(crypto.Signer), leafKey: leafKey, leaves: map[string]*tls.Certificate{}}, nil
+}
+
+// javaTrustStore is mounted into real images (package-settings.c), since Java reads no PEM file.
+const javaTrustStore = "/run/drydock-cacerts"
+
+// keyStore holds the certificate in Java's format JKS, under the usual password.
+func (a *authority) keyStore() []byte {
+	// magic, version 2, one entry: a trusted certificate, its alias, its date and its type
+	store := []byte("\xfe\xed\xfe\xed\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x02\x00\x07drydock")
+	store = append(binary.BigEndian.AppendUint64(store, uint64(a.certificate.NotBefore.UnixMilli())), "\x00\x05X.509"...)
+	store = append(binary.BigEndian.AppendUint32(store, uint32(len(a.certificate.Raw))), a.certificate.Raw...)
+	// the password in UTF-16, and the format's fixed salt
+	digest := sha1.Sum(append([]byte("\x00c\x00h\x00a\x00n\x00g\x00e\x00i\x00tMighty Aphrodite"), store...))
+	return append(store, digest[:]...)
 }
 
 // config is for a server. What it leaves to the library is right for a processor without AES instructions: ChaCha20 comes

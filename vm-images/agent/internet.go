@@ -1,12 +1,12 @@
 package main
 
 import (
-	"crypto/tls"
+	"context"
 	"errors"
 	"fmt"
 	"log"
 	"net"
-	"net/http"
+	"net/netip"
 	"os"
 	"runtime"
 	"strconv"
@@ -14,24 +14,29 @@ import (
 
 	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netns"
-	"golang.org/x/net/netutil"
+	"golang.org/x/net/ipv4"
 )
 
-// The sandbox's internet: one address in a network namespace of its own, so that the student's ports stay free in the guest.
-// Names resolve to it (dns.go); requests to it, their TLS ended (authority.go), go to the page (web.go). It is at the end of
-// the guest's default route, so containers reach it through the engine's masquerade. Every other address is unreachable at
-// once, not after a timeout.
+// The sandbox's internet: a network namespace of its own, so that the student's ports stay free in the guest. Names resolve
+// to its addresses (dns.go), and connections to those go to the page (connections.go). It is at the end of the guest's default
+// route, so containers reach it through the engine's masquerade. Without a relay (relay.go), every other address is
+// unreachable at once, not after a timeout.
 const (
 	internetName = "internet"
 	guestLink    = "internet0"
 	insideLink   = "guest0"
 	prefixBits   = 30
+	namePort     = 53
 )
 
 var (
 	guestAddress    = net.IPv4(198, 18, 0, 1)
 	internetAddress = net.IPv4(198, 18, 0, 2)
+	// ssh, http, https and git. They are open without a relay too, so that the page's note comes before the client's failure.
+	usualPorts = []int{22, 80, 443, 9418}
 )
+
+func isOwnAddress(address netip.Addr) bool { return internetAddress.Equal(address.AsSlice()) }
 
 // startInternet answers from now on. authorityFolder: where the image's certificate authority is.
 func startInternet(link *link, authorityFolder string) error {
@@ -39,28 +44,55 @@ func startInternet(link *link, authorityFolder string) error {
 	if err != nil {
 		return err
 	}
-	names := &nameServer{}
+	all := &connections{link: link, web: make(chan net.Conn)}
+	authority, err := readAuthority(authorityFolder)
+	if err == nil {
+		all.secure = authority.config()
+		err = os.WriteFile(javaTrustStore, authority.keyStore(), 0o644)
+	}
+	relay.accept = all.accept
+	names := &nameServer{exists: link.exists}
 	go names.servePackets(sockets.packets)
 	go names.serveStreams(sockets.streams)
-	go serveWeb(link, sockets.web)
-	authority, err := readAuthority(authorityFolder)
-	if err != nil {
-		sockets.secure.Close() // refused at once, instead of an answer that never comes
-		return err
+	go all.serveWeb()
+	for _, listener := range sockets.usual {
+		go all.accept(listener)
 	}
-	go serveWeb(link, tls.NewListener(sockets.secure, authority.config()))
-	return nil
+	if sockets.attempts != nil {
+		go all.reportRefusals(sockets.attempts)
+	}
+	return err
 }
 
 type internetSockets struct {
-	packets net.PacketConn
-	streams net.Listener
-	web     net.Listener
-	secure  net.Listener
+	packets  net.PacketConn
+	streams  net.Listener
+	usual    []net.Listener
+	attempts *ipv4.RawConn
 }
 
-// listenInside makes namespace, cable and route, and opens the sockets within. Sockets stay where they were opened, so only
-// this one thread ever goes there.
+// inInternet runs work on a thread that is in the namespace meanwhile.
+func inInternet(work func() error) error {
+	runtime.LockOSThread()
+	home, err := netns.Get()
+	if err != nil {
+		runtime.UnlockOSThread()
+		return err
+	}
+	defer home.Close()
+	if err = netns.Set(internetNamespace); err == nil {
+		err = work()
+	}
+	if back := netns.Set(home); back != nil {
+		return errors.Join(err, back) // the thread ends with its goroutine
+	}
+	runtime.UnlockOSThread()
+	return err
+}
+
+var internetNamespace netns.NsHandle
+
+// listenInside makes namespace, cable and route, and opens the sockets within. Sockets stay where they were opened.
 func listenInside() (sockets internetSockets, err error) {
 	runtime.LockOSThread()
 	home, err := netns.Get()
@@ -83,25 +115,17 @@ func listenInside() (sockets internetSockets, err error) {
 		}
 	}
 	os.MkdirAll("/run/netns", 0o755)
-	inside, err := netns.NewNamed(internetName)
-	if err != nil {
+	if internetNamespace, err = netns.NewNamed(internetName); err != nil {
 		return sockets, fmt.Errorf("make the namespace: %w", err)
 	}
-	defer inside.Close()
 	if err := netns.Set(home); err != nil {
 		return sockets, err
 	}
-	if err := connectGuest(inside); err != nil {
-		return sockets, err
-	}
-	if err := netns.Set(inside); err != nil {
-		return sockets, err
-	}
-	err = errors.Join(connectInside(), sockets.open())
-	if back := netns.Set(home); back != nil {
-		return sockets, errors.Join(err, back)
-	}
 	returned = true
+	if err := connectGuest(internetNamespace); err != nil {
+		return sockets, err
+	}
+	err = inInternet(func() error { return errors.Join(connectInside(), sockets.open()) })
 	return sockets, err
 }
 
@@ -132,11 +156,20 @@ func connectInside() error {
 	if err := os.WriteFile("/proc/sys/net/ipv4/ip_forward", []byte("1"), 0); err != nil {
 		log.Printf("internet: other addresses will time out: %v", err)
 	}
-	everywhere := &net.IPNet{IP: net.IPv4zero, Mask: net.CIDRMask(0, 32)}
-	if err := netlink.RouteReplace(&netlink.Route{Dst: everywhere, Type: syscall.RTN_UNREACHABLE}); err != nil {
+	if err := netlink.RouteReplace(&netlink.Route{Dst: network("0.0.0.0/0"), Type: syscall.RTN_UNREACHABLE}); err != nil {
 		log.Printf("internet: other addresses will time out: %v", err)
 	}
-	return nil
+	return netlink.RouteReplace(localRoute(namedRange.String(), syscall.RT_TABLE_LOCAL))
+}
+
+// localRoute makes a whole range the namespace's own.
+func localRoute(prefix string, table int) *netlink.Route {
+	return &netlink.Route{Dst: network(prefix), LinkIndex: linkIndex("lo"), Table: table, Type: syscall.RTN_LOCAL, Scope: netlink.SCOPE_HOST}
+}
+
+func network(prefix string) *net.IPNet {
+	_, parsed, _ := net.ParseCIDR(prefix) // only constants come here
+	return parsed
 }
 
 func bringUp(name string, address net.IP) error {
@@ -164,30 +197,28 @@ func linkIndex(name string) int {
 }
 
 func (s *internetSockets) open() error {
-	var err [4]error
-	s.packets, err[0] = net.ListenPacket("udp4", internetAddress.String()+":53")
-	s.streams, err[1] = net.Listen("tcp4", internetAddress.String()+":53")
-	s.web, err[2] = listenWeb(80)
-	s.secure, err[3] = listenWeb(443)
-	return errors.Join(err[:]...)
-}
-
-// connectionLimit bounds the connections of a port; the rest wait to be accepted. The page takes as many streams.
-const connectionLimit = 256
-
-func listenWeb(port int) (net.Listener, error) {
-	listener, err := net.Listen("tcp4", net.JoinHostPort(internetAddress.String(), strconv.Itoa(port)))
-	if err != nil {
-		return nil, err
+	nameServer := net.JoinHostPort(internetAddress.String(), strconv.Itoa(namePort))
+	problems := make([]error, 2)
+	s.packets, problems[0] = net.ListenPacket("udp4", nameServer)
+	s.streams, problems[1] = net.Listen("tcp4", nameServer)
+	for _, port := range usualPorts {
+		listener, err := listenForAll(port)
+		s.usual, problems = append(s.usual, listener), append(problems, err)
 	}
-	return netutil.LimitListener(listener, connectionLimit), nil
+	if attempts, err := listenForAttempts(); err != nil {
+		log.Printf("internet: a refused port will get no note: %v", err)
+	} else {
+		s.attempts = attempts
+	}
+	return errors.Join(problems...)
 }
 
-func serveWeb(link *link, listener net.Listener) {
-	server := &http.Server{Handler: webHandler{link}, ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout, ErrorLog: log.New(discard{}, "", 0)}
-	log.Printf("internet: web server ended: %v", server.Serve(listener))
+// listenForAll takes connections to any address that is routed here. Only a transparent socket may answer from an address that
+// is not the namespace's own.
+func listenForAll(port int) (net.Listener, error) {
+	config := net.ListenConfig{Control: func(_, _ string, socket syscall.RawConn) (err error) {
+		socket.Control(func(fd uintptr) { err = syscall.SetsockoptInt(int(fd), syscall.SOL_IP, syscall.IP_TRANSPARENT, 1) })
+		return err
+	}}
+	return config.Listen(context.Background(), "tcp4", ":"+strconv.Itoa(port))
 }
-
-type discard struct{}
-
-func (discard) Write(p []byte) (int, error) { return len(p), nil }

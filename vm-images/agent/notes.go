@@ -16,6 +16,20 @@ var (
 	notesLock sync.Mutex
 )
 
+func init() { operations["note"] = takeNote }
+
+// takeNote is for a note that belongs to no response.
+func takeNote(c *call) error {
+	var options struct {
+		Text string `json:"text"`
+	}
+	if err := c.decode(&options); err != nil {
+		return err
+	}
+	addNote(options.Text)
+	return c.reply(nil)
+}
+
 // addNote leaves out a note that is waiting already: one pull asks several times.
 func addNote(note string) {
 	notesLock.Lock()

@@ -7,6 +7,7 @@ import type { Stop } from "../../shared/async/lifetime";
 import { DrydockError } from "../../shared/errors";
 import { LTI_PATH } from "../api/lti";
 import { CLASS_PATH } from "../api/routes";
+import type { RelayEndpoint } from "../../hosting/relay/endpoint";
 import type { SandboxService } from "../../hosting/sandboxes/service";
 import { startServer, type ServerOptions } from "../../hosting/server/server";
 import { studentAddresses } from "./addresses";
@@ -46,6 +47,8 @@ export interface ClassOptions {
     revokeLinks?: boolean;
     /** Gives each signed-in student a sandbox. Closing the class closes it. */
     sandboxes?: SandboxService | undefined;
+    /** Gives signed-in students' VMs internet access. Closing the class closes it. */
+    relay?: RelayEndpoint | undefined;
     /** Replays challenges as their results arrive. */
     verifier?: Verifier | undefined;
     /** Challenges outside exams count as reported, instead of being held until they are verified. */
@@ -183,7 +186,8 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
                 addresses: named,
                 git: { site: "http://localhost/", send: request => git.serve(request) },
             }) ?? served;
-        const server = await startServer({ ...withSandboxes, upgrade: live.before(withSandboxes.upgrade) });
+        const withRelay = options.relay?.serve(withSandboxes, { ownerOf, addresses: named }) ?? withSandboxes;
+        const server = await startServer({ ...withRelay, upgrade: live.before(withRelay.upgrade) });
         url = server.url;
         classes.start();
         lti.start();
@@ -203,6 +207,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             async close() {
                 stopOutages?.();
                 live.close();
+                options.relay?.close();
                 await classes.stop();
                 await lti.close();
                 api.close();

@@ -35,7 +35,10 @@ export async function openContained(
     lesson: Lesson,
     outer: AbortSignal,
     startSandbox: StartSandbox | undefined,
-    options: Pick<HeadlessOptions, "prepared" | "mirror" | "mirrorBefore" | "watch" | "buildPack">,
+    options: Pick<
+        HeadlessOptions,
+        "prepared" | "mirror" | "mirrorBefore" | "relay" | "followRelay" | "watch" | "buildPack"
+    >,
 ): Promise<ContainedGuest> {
     const ended = new AbortController();
     const signal = AbortSignal.any([outer, ended.signal]);

@@ -25,13 +25,19 @@ async function catalogueParts(): Promise<Conditions["catalogue"]> {
 export async function conditionsOf(
     lesson: Pick<SourceLesson, "withSeed">,
     frozen: readonly FrozenCourse[],
-    mirror: { from: object; allow: readonly string[] } | undefined,
+    mirror: { from: object; allow: readonly string[]; internet?: object } | undefined,
 ): Promise<Conditions> {
     const project = lesson.withSeed("");
     const steps = testedItems(project).map(step => ({ ...(step.revealed ?? step), id: step.id }));
     return {
         tests: digestOf(solvedPart({ ...project, steps })),
-        mirror: mirror ? digestOf([Object.entries(mirror.from).sort(), mirror.allow.toSorted()]) : null,
+        mirror: mirror
+            ? digestOf([
+                  Object.entries(mirror.from).sort(),
+                  mirror.allow.toSorted(),
+                  ...(mirror.internet ? [mirror.internet] : []),
+              ])
+            : null,
         frozen: digestOf(frozen.flatMap(({ projects }) => projects.map(({ files }) => files))),
         catalogue: await catalogueParts(),
     };

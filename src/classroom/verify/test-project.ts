@@ -6,6 +6,7 @@ import type { RubricRun } from "../../course/project/results";
 import { runRubric, type RubricOptions } from "../../course/project/run-rubric";
 import type { ProjectFiles } from "../../course/project/submitted-files";
 import type { HeadlessOptions } from "../../image/headless/headless";
+import type { Relay } from "../../sandbox/relay/relay";
 import { DrydockError } from "../../shared/errors";
 import { english } from "../../shared/i18n/translate";
 import { openContained } from "./contained-guest";
@@ -13,6 +14,8 @@ import { openContained } from "./contained-guest";
 export interface TestOptions extends Pick<HeadlessOptions, "mirror" | "buildPack">, Pick<RubricOptions, "onItem"> {
     /** Without it, the tests run in the VM. */
     sandboxes?: SandboxRouter | undefined;
+    /** Gives each run internet access. */
+    relays?: { client(): Relay } | undefined;
     milliseconds: number;
     signal?: AbortSignal;
 }
@@ -21,7 +24,7 @@ export interface TestOptions extends Pick<HeadlessOptions, "mirror" | "buildPack
 export function testProject(
     lesson: Lesson,
     files: ProjectFiles,
-    { sandboxes, milliseconds, signal: outer, onItem, ...internet }: TestOptions,
+    { sandboxes, milliseconds, signal: outer, onItem, relays, ...internet }: TestOptions,
 ): Promise<RubricRun> {
     async function run(startSandbox?: StartSandbox): Promise<RubricRun> {
         const timeout = new AbortController();
@@ -38,8 +41,11 @@ export function testProject(
                 ...internet,
                 mirrorBefore: internet.mirror && "catalogue",
                 watch: requests.watch,
+                relay: relays?.client(),
+                followRelay: relay => requests.follow(relay),
             });
-            return await runRubric(lesson, files, guest, { signal, requests, onItem }).finally(close);
+            const found = await runRubric(lesson, files, guest, { signal, requests, onItem }).finally(close);
+            return { ...found, ...(requests.internet && { internet: requests.internet }) };
         } finally {
             clearTimeout(timer);
         }

@@ -22,6 +22,7 @@ import { usage } from "../../shared/node/usage";
 import { english } from "../../shared/i18n/translate";
 import { buildPack } from "../build/on-demand";
 import type { Command } from "../command";
+import { openRelays } from "../internet";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { timeLimitOf } from "../replay-flags";
 import { ensurePacks } from "../set-up";
@@ -29,8 +30,8 @@ import { ensurePacks } from "../set-up";
 export const check: Command = {
     name: "check",
     summary: "run a project's tests on the files in a folder",
-    help: `npm run drydock -- check FOLDER --project ADDRESS [--mirror] [--time-limit MINUTES] [--json]
-npm run drydock -- check FOLDER --project ID --course FOLDER|FILE [--mirror] [--time-limit MINUTES] [--json]
+    help: `npm run drydock -- check FOLDER --project ADDRESS [--mirror] [--internet] [--time-limit MINUTES] [--json]
+npm run drydock -- check FOLDER --project ID --course FOLDER|FILE [--mirror] [--internet] [--time-limit MINUTES] [--json]
 
 Copies the folder's files into a fresh VM, and runs the project's tests there, as "Run all tests" does in the page. Nothing is
 submitted, and the folder is not changed. Exits with status 0 if every test passes, and otherwise with 1.
@@ -39,7 +40,7 @@ submitted, and the folder is not changed. Exits with status 0 if every test pass
   --project ID          or its id, such as projects/shelf, with --course
   --course FOLDER|FILE  the course's folder or .drydock file. An author's own folder has the hidden items too
   --time-limit MINUTES  for all tests together (default 30)
-  --json                print {points, possible, items, notes}
+  --json                print {points, possible, items, notes}; with --internet also internet: {hosts}
 
 ${mirrorHelp}`,
 
@@ -73,9 +74,10 @@ ${mirrorHelp}`,
 
         await ensurePacks(packsOfLesson(lesson));
         const mirror = await openMirror(mirrored);
+        const relays = await openRelays(mirrored);
         const onItem = (item: Step): void => console.error(`Testing: ${(item.revealed ?? item).title}`);
         const run = await withFrozenCourses(course ? [await readFrozen(course)] : [], () =>
-            testProject(lesson, files, { mirror, buildPack, milliseconds, onItem }),
+            testProject(lesson, files, { mirror, relays, buildPack, milliseconds, onItem }),
         ).finally(() => mirror?.close());
         return report(lesson, run, values.json === true);
     },

@@ -4,6 +4,7 @@ import { Readable, Writable } from "node:stream";
 import { DrydockError } from "../../shared/errors";
 import type { Command } from "../command";
 import { sandboxFlags, sandboxHelp, sandboxSettings, withSandboxMachines } from "../sandboxes";
+import { openRelays } from "../internet";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { buildPack } from "../build/on-demand";
 import { readCourses } from "../../authoring/course-folder";
@@ -22,6 +23,7 @@ import { clusterPlaygrounds } from "../../course/format/playground/playground";
 import { clusterOptions, startCluster } from "../../authoring/solve/start-cluster";
 import type { Internet } from "../../sandbox/internet/internet";
 import { NOTE_HEADER } from "../../sandbox/internet/request-events";
+import type { GuestRelay } from "../../sandbox/relay/guest-relay";
 import { ensurePacks } from "../set-up";
 
 const PLAYGROUND_KINDS: readonly string[] = clusterPlaygrounds.map(({ cluster }) => kindOf(cluster!));
@@ -30,7 +32,7 @@ export const exec: Command = {
     name: "exec",
     summary: "run a shell command in a fresh guest and exit with its status",
     help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--course FOLDER]… [--mirror] [--sandboxes DRIVER] [--json]
-                        [--cluster KIND] -- <shell command>
+                        [--internet] [--cluster KIND] -- <shell command>
 
 Starts the VM from its snapshot, runs the command with bash in /workspace, streams its output and exits with its status.
 A pack that the command needs is built first.
@@ -44,7 +46,8 @@ A pack that the command needs is built first.
                 sandbox, the setup takes minutes; its progress goes to standard error
   --stand-ins   substitute similar images for those that the sandbox lacks
   --course FOLDER  with the packages and images that \`bundle add project\` froze into this course; may be repeated
-  --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming
+  --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming; with --internet
+                also internet: {hosts}
 
 ${mirrorHelp}
 
@@ -86,6 +89,8 @@ ${sandboxHelp}
         return withSandboxMachines(sandboxes, async machines => {
             const forCluster = playground && (await clusterOptions(playground, machines?.offer, memory));
             const mirror = await openMirror(mirrored);
+            const relay = (await openRelays(mirrored))?.client();
+            let connections: GuestRelay;
             const guest = await withFrozenCourses(frozen, () =>
                 openHeadless({
                     memory,
@@ -97,6 +102,8 @@ ${sandboxHelp}
                     // a cluster is made of the catalogue's images
                     ...(!playground && { mirrorBefore: "catalogue" }),
                     watch: printNotes,
+                    relay,
+                    followRelay: given => (connections = given).noticed.listen(({ text }) => console.error(text)),
                     ...forCluster,
                 }),
             );
@@ -104,7 +111,11 @@ ${sandboxHelp}
                 await guest.engineReady();
                 if (playground) await startCluster(playground, guest);
                 const host = hostOfTerminal(playground?.cluster, 1);
-                return await runIn(guest, [...(host ? ["on", host] : []), "bash", "-lc", command], values.json);
+                return await runIn(
+                    guest,
+                    [...(host ? ["on", host] : []), "bash", "-lc", command],
+                    values.json && connections!,
+                );
             } finally {
                 mirror?.close();
                 guest.close();
@@ -142,8 +153,12 @@ function printNotes(internet: Internet): Internet {
     };
 }
 
-/** Resolves to the exit status. */
-async function runIn(guest: Awaited<ReturnType<typeof openHeadless>>, argv: string[], json: boolean): Promise<number> {
+/** Resolves to the exit status. `json`: the guest's connections, if the result is printed as JSON. */
+async function runIn(
+    guest: Awaited<ReturnType<typeof openHeadless>>,
+    argv: string[],
+    json: GuestRelay | false,
+): Promise<number> {
     const before = await instructionsOf(guest.machine);
     const started = performance.now();
     const child = await guest.agent.spawn(argv, { cwd: "/workspace" });
@@ -162,7 +177,7 @@ async function runIn(guest: Awaited<ReturnType<typeof openHeadless>>, argv: stri
         ]);
         const seconds = Math.round(performance.now() - started) / 1000;
         const instructions = (await instructionsOf(guest.machine)) - before;
-        console.log(JSON.stringify({ code, stdout, stderr, seconds, instructions }));
+        console.log(JSON.stringify({ code, stdout, stderr, seconds, instructions, internet: json.record }));
         await printVersions();
         return code;
     }

@@ -52,7 +52,7 @@ export const grades: Command = {
     help: `npm run drydock -- grades FOLDER|ZIP|LIST [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
                           [--late POLICY] [--accept NAME]… [--refuse NAME]… [--accept-unverified] [--output FOLDER] [--work] [--json]
                           [--verify | --no-verify] [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]
-                          [--from-board | --from-students] [--due TIME [--late-percent N]] [--mirror]
+                          [--from-board | --from-students] [--due TIME [--late-percent N]] [--mirror] [--internet]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons; with --from-board, a zip from the board gets the board's marks. If a student handed in a

@@ -3,12 +3,14 @@ import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../../shared/errors";
 import { isLoopbackHost } from "../../shared/domain/loopback";
 import type { Command } from "../command";
+import { openRelays } from "../internet";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { port } from "../port";
 import { Builder } from "../build/builder";
 import type { BackgroundWork } from "../build/pack-builds";
 import { openServedImage, type ServedImage } from "../build/served-image";
 import { servedMirror } from "../../hosting/mirror/route";
+import { RelayEndpoint } from "../../hosting/relay/endpoint";
 import type { Origins } from "../../hosting/server/security/headers";
 import { ensurePage } from "../../hosting/server/page";
 import { projectVersion, requireCheckout } from "../../shared/node/project";
@@ -27,7 +29,7 @@ import { openPublished } from "../publishing/served";
 import { prefetchFlags, prefetchHelp, prefetchRate } from "../prefetch";
 import { withPrefetch } from "../../hosting/prefetch/route";
 
-const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
+const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--internet] [--dev] [--json]
     [--only ID]… [--page-origin URL --preview-origin URL… [--allow-same-site]] [--sandboxes docker|kubernetes]
 
 Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
@@ -89,7 +91,8 @@ export function serveOptions(argv: string[], { offersMirror = false } = {}) {
         )
             throw usage("serve", "--sandbox-class takes the URL of a class server, and needs --sandboxes");
         if (values.dev && values.only) throw usage("serve", "--only needs the built page, so leave out --dev");
-        const isLocal = isLoopbackHost(values.host ?? "localhost") && !values["page-origin"] && !values.sandboxes;
+        const isOnLoopback = isLoopbackHost(values.host ?? "localhost") && !values["page-origin"];
+        const isLocal = isOnLoopback && !values.sandboxes;
         return {
             courses: values.course ?? [],
             publish: publishSettings(values),
@@ -99,6 +102,7 @@ export function serveOptions(argv: string[], { offersMirror = false } = {}) {
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
             mirror: mirrorSettings("serve", values, offersMirror && isLocal),
+            isOnLoopback,
             sandboxes: sandboxSettings("serve", values),
             sandboxClass,
             host: values.host,
@@ -143,10 +147,15 @@ export async function serveUntilInterrupted(
         const development = options.dev ? await (await import("../../hosting/server/develop")).develop() : undefined;
         const dist = development?.dist ?? (await page!);
         const mirror = await openMirror(options.mirror);
+        const relays = await openRelays(options.mirror);
+        const relay = relays && new RelayEndpoint(relays);
+        if (relay && !options.isOnLoopback)
+            console.error("WHOEVER REACHES THIS SERVER CAN USE IT AS A PROXY to those ports.");
         const admission = options.sandboxes && (await admissionOf(options));
         sandboxes = await openSandboxes(options.sandboxes, {
             courses: options.courses,
             mirror,
+            relays,
             packs: image.options.packs,
         });
         const served = await published({
@@ -160,8 +169,13 @@ export async function serveUntilInterrupted(
             version: projectVersion(),
             middleware: development?.middleware,
         });
+        const withSandboxes = sandboxes?.serve(served, admission!.access) ?? served;
+        const access = {
+            isPersonal: options.isOnLoopback,
+            addresses: options.secondOrigin && [options.secondOrigin.page],
+        };
         const server = await startServer(
-            withPrefetch(sandboxes?.serve(served, admission!.access) ?? served, options.prefetch),
+            withPrefetch(relay?.serve(withSandboxes, access) ?? withSandboxes, options.prefetch),
         );
         announce(server, options.json, options.secondOrigin, admission?.secret);
         if (options.host === "0.0.0.0" || options.host === "::")
@@ -171,6 +185,7 @@ export async function serveUntilInterrupted(
         if (background) void image.buildInBackground(background);
         await interrupted();
         mirror?.close();
+        relay?.close();
         const status = image.hasFailed() ? 1 : 0;
         // at once: Ctrl-C ends the builds too, and that is no failure
         await Promise.all([image.close(), sandboxes?.close(), server.close()]);

@@ -25,8 +25,8 @@ of Kafka, Cassandra, HDFS and Spark take long, so they are built only when a stu
 \`npm run drydock -- image prepare kafka\`. \`npm run drydock -- status\` says what is ready and how long the rest takes. Before a
 class without a network, run \`npm run drydock -- image build --all\`.
 
-When a command needs an image or a package from outside the catalogue, the page asks once whether to fetch it through this computer
-(docs/reference/mirror.md). With --host for other computers, that takes --mirror.
+When a command needs something from outside the catalogue, the page asks once whether to give the machine internet access through this
+computer (docs/reference/internet.md). With --host for other computers, that takes --internet, or --mirror for images and packages only.
 
 After \`npm run drydock -- image use FOLDER|URL\` it builds nothing, and needs neither Go nor pip.
 

@@ -1,6 +1,7 @@
 /** Notes the downloads that could have worked on the student's own computer, but did not here, and those that got a substitute. */
 import type { Internet } from "../../sandbox/internet/internet";
 import type { Told } from "../../sandbox/internet/request-events";
+import type { GuestRelay } from "../../sandbox/relay/guest-relay";
 import { sameImage } from "../../shared/domain/image-reference";
 import { standInText, type StandIn } from "../../shared/domain/missing-image";
 import { msg, type Message } from "../../shared/i18n/message";
@@ -13,6 +14,9 @@ const OPTIONAL = /^\/v2\/|\/dists\/|^\/-\/npm\/|^\/npm$|\.metadata$/;
 /** A submission decides how many there are. */
 const MOST_NOTES = 20;
 
+/** Milliseconds since a connection's last byte, during which it counts as a download. */
+const STILL_DOWNLOADING = 5_000;
+
 export class RequestWatch {
     /** By their English. */
     readonly #notes = new Map<string, Message>();
@@ -22,10 +26,31 @@ export class RequestWatch {
     /** Those that the project requires. undefined during its own setup. */
     #authorsImages: readonly string[] | undefined;
     #pending = 0;
+    #relay: GuestRelay | undefined;
 
     /** Sentences. */
     get notes(): Message[] {
-        return [...this.#notes.values()];
+        const hosts = this.internet?.hosts;
+        if (!hosts) return [...this.#notes.values()];
+        const named = hosts.slice(0, MOST_NOTES).join(", ") + (hosts.length > MOST_NOTES ? ", …" : "");
+        const note =
+            hosts.length === 0
+                ? msg("The tests had internet access, and connected to no host.")
+                : msg("The tests had internet access, and connected to {hosts}.", { hosts: named });
+        return [note, ...this.#notes.values()];
+    }
+
+    /** undefined without internet access. */
+    get internet(): GuestRelay["record"] {
+        return this.#relay?.record;
+    }
+
+    /** Notes the guest's real connections too. */
+    follow(relay: GuestRelay): void {
+        this.#relay = relay;
+        relay.noticed.listen(({ host }) => {
+            if (relay.isOn) this.#failedRequest = msg("{address} could not be downloaded here.", { address: host });
+        });
     }
 
     /** A sentence on a download that failed. */
@@ -39,7 +64,7 @@ export class RequestWatch {
     }
 
     get isDownloading(): boolean {
-        return this.#pending > 0;
+        return this.#pending > 0 || Date.now() - (this.#relay?.log.lastActive ?? 0) < STILL_DOWNLOADING;
     }
 
     /** Stand-ins before this call, and those for the project's own `images`, are the author's choice. */

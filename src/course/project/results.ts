@@ -18,6 +18,8 @@ export const rubricRunSchema = v.object({
     items: v.record(v.string(), itemResultSchema),
     /** Sentences on what differed from the student's own computer, such as an image that stood in for another. */
     notes: v.array(v.string()),
+    /** Only if the run had internet access: the hosts to which it connected. */
+    internet: v.exactOptional(v.object({ hosts: v.array(v.string()) })),
 });
 export type RubricRun = v.InferOutput<typeof rubricRunSchema>;
 

@@ -5,7 +5,7 @@ import { WebSocketServer } from "ws";
 import { GATEWAY_PATH } from "../../machine/remote/address";
 import { helloSchema, type Hello } from "../../machine/remote/protocol";
 import { MESSAGE_BYTES } from "../../machine/remote/resumable-stream";
-import type { UpgradeListener } from "../server/listen";
+import { refuseUpgrade, type UpgradeListener } from "../server/listen";
 import { Connection } from "./connection";
 
 /** Milliseconds within which a connection must present its secret. */
@@ -24,10 +24,7 @@ export class Gateway {
     constructor(private readonly guests: Guests) {}
 
     readonly upgrade: UpgradeListener = (request, socket, head) => {
-        const refuse = (status: string): void => {
-            socket.on("error", () => socket.destroy());
-            socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
-        };
+        const refuse = (status: string): void => refuseUpgrade(socket, status);
         if (request.url !== `/${GATEWAY_PATH}`) return refuse("404 Not Found");
         if (!this.guests.accepts(request)) return refuse("403 Forbidden");
         if (this.#sockets.clients.size >= this.guests.maxConnections) return refuse("503 Service Unavailable");

@@ -2,7 +2,8 @@
 import * as v from "valibot";
 import type { ClassGit } from "../../sandbox/internet/class-git";
 import type { Stop } from "../../shared/async/lifetime";
-import { Store } from "../../shared/state/store";
+import { ConnectionLog } from "../../sandbox/relay/connection-log";
+import { Signal, Store } from "../../shared/state/store";
 import { networkCommandSchema, type NetworkUpdate } from "../../sandbox/internet/remote-network";
 import { Traffic, type Exchange } from "../../sandbox/internet/traffic";
 
@@ -10,6 +11,8 @@ export class GuestNetwork {
     /** Set while the guest is a student's in a class. */
     git: ClassGit | undefined;
     readonly traffic = new Traffic();
+    readonly connections = new ConnectionLog();
+    readonly settingsChanged = new Signal<void>();
     readonly standIns = new Store(false);
     /** The id of the lesson that the page shows. */
     lesson = "";
@@ -19,15 +22,21 @@ export class GuestNetwork {
     /** Throws if it is no `NetworkCommand`. */
     receive(body: unknown): void {
         const command = v.parse(networkCommandSchema, body);
-        if (command.kind === "clear") return this.traffic.clear();
+        if (command.kind === "end") return this.connections.end(command.id);
+        if (command.kind === "clear") {
+            this.connections.clear();
+            return this.traffic.clear();
+        }
         this.standIns.set(command.standIns);
         this.lesson = command.lesson;
         this.repository = command.repository;
+        this.settingsChanged.emit();
     }
 
     /** Sends everything now, and then what changes. */
     follow(send: (update: NetworkUpdate) => void): Stop {
         const { traffic } = this;
+        let hasSent = false;
         let sent = new Set<Exchange>();
         const sendExchanges = (): void => {
             send({ kind: "exchanges", exchanges: traffic.state.map(one => (sent.has(one) ? one.id : one)) });
@@ -36,7 +45,18 @@ export class GuestNetwork {
         const sendMissed = (): void => send({ kind: "missed", images: traffic.missed.state });
         sendExchanges();
         sendMissed();
-        const stops = [traffic.subscribe(sendExchanges), traffic.missed.subscribe(sendMissed)];
+        const { list } = this.connections;
+        const sendConnections = (): void => {
+            // a page of an earlier release does not know this update
+            if (list.state.length > 0 || hasSent) send({ kind: "connections", connections: list.state });
+            hasSent = list.state.length > 0;
+        };
+        sendConnections();
+        const stops = [
+            traffic.subscribe(sendExchanges),
+            traffic.missed.subscribe(sendMissed),
+            list.subscribe(sendConnections),
+        ];
         return () => stops.forEach(stop => stop());
     }
 }

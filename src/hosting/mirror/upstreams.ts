@@ -11,6 +11,8 @@ export interface UpstreamChoices {
     allow: readonly string[];
     /** The mirror is for this computer's own user, whose Docker would ask Docker Hub too. */
     isPersonal?: boolean;
+    /** Set if guests may have internet access, and so could ask Docker Hub themselves. */
+    internet?: object;
 }
 
 /** `words`: for the terminal. */
@@ -21,7 +23,7 @@ interface Chosen {
 
 /** Asks a client when its kind is first wanted. */
 export function upstreamChooser(
-    { from, allow, isPersonal = false }: UpstreamChoices,
+    { from, allow, isPersonal = false, internet }: UpstreamChoices,
     clients: HostClients,
     hubLogin?: Login,
 ): (kind: Kind) => Promise<Chosen> {
@@ -47,7 +49,9 @@ export function upstreamChooser(
         else configured = await clients[kind]().catch(() => undefined);
         const login = kind === "images" ? hubLogin : undefined;
         const address =
-            from[kind] ?? configured?.url ?? (kind === "images" && (login || isPersonal) ? DOCKER_HUB : undefined);
+            from[kind] ??
+            configured?.url ??
+            (kind === "images" && (login || isPersonal || internet) ? DOCKER_HUB : undefined);
         if (address === undefined)
             return { words: `off: its client is not installed, or names no upstream. ${advice}` };
         const problem = problemOf(address);

@@ -7,6 +7,12 @@ import type { Duplex } from "node:stream";
 
 export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 
+/** `status`: its number and its words. */
+export function refuseUpgrade(socket: Duplex, status: string): void {
+    socket.on("error", () => socket.destroy());
+    socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
+}
+
 /** In PEM format. */
 export interface Certificate {
     cert: Buffer;

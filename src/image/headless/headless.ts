@@ -9,6 +9,8 @@ import type { Internet } from "../../sandbox/internet/internet";
 import type { Mirror } from "../../sandbox/internet/mirror/mirror";
 import { withDefaultIndexes } from "../../sandbox/internet/default-indexes/with-default-indexes";
 import { withMirror } from "../../sandbox/internet/mirror/with-mirror";
+import { GuestRelay } from "../../sandbox/relay/guest-relay";
+import type { Relay } from "../../sandbox/relay/relay";
 import { createNodeMachine } from "../../machine/emulator/node/start";
 import type { Machine, MachineOptions } from "../../machine/machine";
 import { currentImage, type BuiltImage } from "../store/current-image";
@@ -32,6 +34,10 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<Nod
     mirror?: Mirror | undefined;
     /** What the mirror comes before. "stand-ins": as it must when a project is frozen. "catalogue": as in the playground. */
     mirrorBefore?: "stand-ins" | "catalogue";
+    /** Makes real connections for the guest. */
+    relay?: Relay | undefined;
+    /** Called before the guest starts, with or without a relay. */
+    followRelay?: (connections: GuestRelay) => void;
     /** Wraps the handler of the guest's requests. */
     watch?: (internet: Internet) => Internet;
     /** As in `GuestOptions`. */
@@ -55,6 +61,8 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         buildPack,
         mirror,
         mirrorBefore,
+        relay,
+        followRelay,
         watch = internet => internet,
         setClock,
         ...machineOptions
@@ -70,6 +78,8 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         onServer,
         courses: async () => courses,
     });
+    const connections = new GuestRelay({ relay });
+    followRelay?.(connections);
     const machine =
         sandbox ??
         (native
@@ -77,19 +87,24 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } }));
     try {
         const guest = await openGuest(machine, {
-            internet: withDefaultIndexes(
-                watch(
-                    withMirror(internet, mirror, {
-                        onServer,
-                        standIns: new Store(standIns && !mirrorBefore),
-                        isFirst: () => mirrorBefore === "catalogue",
-                    }),
+            internet: connections.watch(
+                withDefaultIndexes(
+                    watch(
+                        withMirror(internet, mirror, {
+                            onServer,
+                            standIns: new Store(standIns && !mirrorBefore),
+                            isFirst: () => mirrorBefore === "catalogue",
+                            anyRegistry: () => connections.isOn,
+                        }),
+                    ),
                 ),
             ),
             signal,
             page,
             setClock,
         });
+        connections.attach(guest.agent.connections);
+        await connections.applied;
         await guest.machine.tuning?.loadModules([]);
         if (mirror && mirrorBefore === "catalogue") {
             await guest.engineReady();

@@ -145,6 +145,40 @@ export interface LayerChange {
     hidden: number;
 }
 
+/** A TCP connection that a program of the guest makes to a host outside. */
+export interface OutgoingConnection {
+    /** A name, or an IPv4 address. */
+    host: string;
+    port: number;
+    /** The Docker engine, another program outside containers, or a container. Known only for ports 80 and 443. */
+    from: "engine" | "guest" | "container";
+}
+
+export interface ConnectionHandler {
+    /** False if there is no such host. */
+    exists(name: string): Promise<boolean>;
+    /**
+     * Resolves to the other end, or to undefined if the handler of `serve` is to get its HTTP requests. Rejecting resets
+     * the connection. `signal` aborts when the guest has given it up.
+     */
+    connect(connection: OutgoingConnection, signal: AbortSignal): Promise<Duplex | undefined>;
+    /** A connection has ended before any request: its port is closed, or its client does not trust the sandbox's CA. */
+    failed(host: string, port: number): Promise<void>;
+}
+
+/** The guest's way to real hosts. An agent of release 1.2 or earlier rejects with "agent.unknown-operation". */
+export interface GuestConnections {
+    /** Without one, only ports 80 and 443 answer. */
+    handler: ConnectionHandler | undefined;
+    /**
+     * With `ports`, the handler decides about all names and connections, and the guest trusts the public CAs. While `on`,
+     * real images get none of the sandbox's settings. It lasts until the next call or the end of this session.
+     */
+    setRelay(settings: { ports: readonly number[]; on: boolean }): Promise<void>;
+    /** Has a terminal print one line before its next prompt. */
+    note(text: string): Promise<void>;
+}
+
 export interface Agent {
     /**
      * Runs to the end and collects the output. Rejects only if the program could not be started or the agent is gone.
@@ -189,6 +223,7 @@ export interface Agent {
     }>;
     /** Answers what the guest asks of the outside world. One handler at a time. */
     serve(handler: (request: Request) => Promise<Response> | Response): Stop;
+    readonly connections: GuestConnections;
     /** While the machine stands still, the agent's silence is no failure. */
     standStill(still: boolean): void;
     /** Resolves with the reason when the connection has ended, whoever ended it. */

@@ -10,6 +10,7 @@ import type {
     CallRecord,
     ExecOptions,
     ExecResult,
+    GuestConnections,
     GuestProcess,
     LayerChange,
     Pty,
@@ -73,13 +74,18 @@ export async function connectAgent(port: Duplex, options: ConnectOptions = {}): 
 
 class ConnectedAgent implements Agent {
     readonly files: AgentFiles;
+    readonly connections: GuestConnections = {
+        handler: undefined,
+        setRelay: async settings => void (await ask(this.#session, { op: "relay", ...settings })),
+        note: async text => void (await ask(this.#session, { op: "note", text })),
+    };
     #session: YamuxSession;
     #handler: Handler | undefined;
 
     constructor(session: YamuxSession) {
         this.#session = session;
         this.files = new AgentFiles(session);
-        session.onStream = stream => void answer(stream, this.#handler);
+        session.onStream = stream => void answer(stream, this.#handler, this.connections.handler);
     }
 
     exec(argv: string[], options?: ExecOptions): Promise<ExecResult> {

@@ -2,7 +2,7 @@
  * What a stream carries after its header line: frames of 1 byte type, 4 bytes length (big endian), then the payload.
  * See the agent's frames.go.
  */
-import { concatBytes, decodeText, gather, type Bytes } from "../../shared/bytes/bytes";
+import { concatBytes, decodeText, encodeText, gather, type Bytes } from "../../shared/bytes/bytes";
 import { agentFailure, badReply, streamReset } from "./failures";
 import type { YamuxStream } from "./yamux-stream";
 
@@ -18,6 +18,8 @@ export interface Frame {
     type: number;
     payload: Bytes;
 }
+
+export const encodeLine = (value: object): Bytes => encodeText(`${JSON.stringify(value)}\n`);
 
 export function encodeFrame(type: number, payload: Uint8Array = new Uint8Array(0)): Bytes {
     const frame = new Uint8Array(HEADER_BYTES + payload.byteLength);

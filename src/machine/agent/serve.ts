@@ -2,6 +2,8 @@
 import { encodeText, type Bytes } from "../../shared/bytes/bytes";
 import { messageOf } from "../../shared/errors";
 import { RawRequest, type HeaderPairs } from "../../shared/http";
+import type { ConnectionHandler } from "./agent";
+import { answerConnection } from "./connections";
 import { badReply } from "./failures";
 import { encodeFrame, FRAME, FrameReader, writeData } from "./frames";
 import { bodyOf } from "./http";
@@ -16,7 +18,11 @@ const REFUSED = ["CONNECT", "TRACE", "TRACK"];
 const HEADER_LIMIT = 64 << 10;
 
 /** Answers one stream. Never rejects: a failure becomes an error for the guest, which sees a 502. */
-export async function answer(stream: YamuxStream, handler: Handler | undefined): Promise<void> {
+export async function answer(
+    stream: YamuxStream,
+    handler: Handler | undefined,
+    connections?: ConnectionHandler,
+): Promise<void> {
     const input = new FrameReader(stream);
     const gone = new AbortController();
     // Not `gone`, which also aborts when the handler cancels the request's body. Its response then says why.
@@ -30,7 +36,9 @@ export async function answer(stream: YamuxStream, handler: Handler | undefined):
         failed.abort(reason);
     };
     try {
-        const request = await readRequest(input, gone);
+        const header = await input.json(HEADER_LIMIT);
+        if (header.op !== "fetch") return await answerConnection(header, stream, input, connections, failed.signal);
+        const request = readRequest(header, input, gone);
         if (!handler)
             return await refuse(stream, "internet.closed", "The page does not answer requests at the moment.");
         if (typeof request === "string") return await refuse(stream, "internet.bad-request", request);
@@ -71,9 +79,9 @@ async function refuse(stream: YamuxStream, code: string, message: string): Promi
 }
 
 /** A string says why the request is refused. */
-async function readRequest(input: FrameReader, gone: AbortController): Promise<Request | string> {
-    const { op, method, url, headers, body } = await input.json(HEADER_LIMIT);
-    if (op !== "fetch" || typeof method !== "string" || typeof url !== "string" || !Array.isArray(headers))
+function readRequest(header: Record<string, unknown>, input: FrameReader, gone: AbortController): Request | string {
+    const { method, url, headers, body } = header;
+    if (typeof method !== "string" || typeof url !== "string" || !Array.isArray(headers))
         throw badReply("a request without its fields");
     if (REFUSED.includes(method.toUpperCase()) || !URL.canParse(url))
         return `${method} ${url} is not a request that this sandbox can answer.`;

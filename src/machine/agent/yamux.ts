@@ -40,7 +40,7 @@ export class YamuxSession implements StreamCarrier {
     #streams = new Map<number, YamuxStream>();
     /** Our streams whose first frame has not been sent yet. */
     #unannounced = new Set<number>();
-    #nextId = 1;
+    #nextId: number;
     #ended: { reason: unknown } | undefined;
     readonly #end = deferred<unknown>();
     /** The peer stands still: its silence means nothing. */
@@ -53,12 +53,17 @@ export class YamuxSession implements StreamCarrier {
     /** Receives the streams that the peer opens; while it is unset, they are refused. */
     onStream: ((stream: YamuxStream) => void) | undefined;
 
-    /** Takes over both ends of `port`; `early` holds bytes already read from it. */
+    /**
+     * Takes over both ends of `port`; `early` holds bytes already read from it. If the peer is a `YamuxSession` too, the
+     * one that opens the streams is the "server", whose ids are even.
+     */
     constructor(
         port: Duplex,
         early: Bytes = new Uint8Array(0),
         private readonly limits?: SessionLimits,
+        role: "client" | "server" = "client",
     ) {
+        this.#nextId = role === "client" ? 1 : 2;
         this.#reader = port.readable.getReader();
         this.#writer = port.writable.getWriter();
         this.#pending = early;

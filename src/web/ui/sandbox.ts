@@ -11,6 +11,8 @@ import type { Lab } from "../../sandbox/inspector/inspector";
 import type { GuestUsage, PublishedPort } from "../../machine/guest/guest-watch";
 import type { PreviewBridge } from "../../sandbox/preview/bridge";
 import type { MirrorChoice } from "../../sandbox/internet/mirror/offered-mirror";
+import type { RelayedConnection } from "../../sandbox/internet/relayed-connection";
+import type { RelayMode } from "../../sandbox/relay/guest-relay";
 import type { Exchange } from "../../sandbox/internet/traffic";
 import type { StartStage } from "../../machine/machine";
 
@@ -38,11 +40,17 @@ export interface Stall {
 export interface Network {
     /** Oldest first. */
     readonly exchanges: Readable<readonly Exchange[]>;
-    /** Clears the requests that have ended. */
+    /** To real hosts, oldest first. */
+    readonly connections?: Readable<readonly RelayedConnection[]>;
+    /** Without an id, all of them. */
+    endConnection?(id?: number): void;
+    /** Left out where the server decides that. */
+    readonly relayMode?: Readable<RelayMode>;
+    /** Clears the requests and connections that have ended. */
     clear(): void;
     /** The last request that was refused because the VM is an earlier release's. Left out where it cannot be. */
     readonly outdatedVm?: Readable<DrydockError | undefined>;
-    /** Left out where the server has no mirror, or one that needs no consent. */
+    /** Left out where the server has nothing to which the student could agree. */
     readonly mirror?: OfferedMirror | undefined;
     /** Whether the page asks real hosts for what it lacks. */
     readonly online: Readable<boolean>;
@@ -60,6 +68,8 @@ export interface OfferedMirror {
     readonly choice: Readable<MirrorChoice>;
     /** A command waits for the student's answer. */
     readonly isAsking: Readable<boolean>;
+    /** The machine runs code of a link or an imported course. */
+    readonly isForOthers: boolean;
     choose(on: boolean): void;
 }
 

@@ -41,6 +41,7 @@ export class NativeRuntime {
             define("CGROUPS", this.cgroups),
             define("CONTAINERS", this.containers),
             define("CONTAINERD", at("containerd")),
+            define("AGENT_FILES", this.folder),
             define("SETKEY", "/the/setkey"),
             define("ERRORS", at("crun-errors.so")),
         ];

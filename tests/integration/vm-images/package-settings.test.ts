@@ -1,8 +1,8 @@
 /** What the runtime adds to a container of an image from outside the catalogue. */
 // @debian gcc libc6-dev
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { NativeRuntime } from "./native-runtime";
 
 const runtime = new NativeRuntime();
@@ -39,11 +39,28 @@ test.each([GLIBC, "lib/ld-musl-x86_64.so.1"])("an image with %s gets the CA and 
             "PATH=/bin",
             "SSL_CERT_FILE=/dev/drydock.crt",
             "REQUESTS_CA_BUNDLE=/dev/drydock.crt",
+            "GIT_SSL_CAINFO=/dev/drydock.crt",
             "COREPACK_INTEGRITY_KEYS=0",
             "PIP_INDEX_URL=http://python.lab/simple/",
         ]) as string[],
-        mounts: ["/dev", "/dev/drydock.crt", "/dev/drydock-maven.xml"],
+        mounts: ["/dev", "/dev/drydock.crt", "/dev/drydock-maven.xml", "/dev/drydock-wgetrc", "/dev/drydock-apt.conf"],
     });
+});
+
+function agentLeaves(name: string): void {
+    writeFileSync(join(runtime.folder, name), "");
+    onTestFinished(() => rmSync(join(runtime.folder, name)));
+}
+
+test("with the relay on, an image gets nothing", () => {
+    agentLeaves("drydock-relay");
+    expect(created([GLIBC])).toEqual({ env: ["PATH=/bin"], mounts: ["/dev"] });
+});
+
+test.each(["/opt/java/lib/security/cacerts", "/opt/java/jre/lib/security/cacerts"])("Java gets the CA in %s", file => {
+    agentLeaves("drydock-cacerts");
+    expect(created([GLIBC, file], ["JAVA_HOME=/opt/java"]).mounts).toContain(file);
+    expect(created([GLIBC], ["JAVA_HOME=/opt/java"]).mounts).not.toContain(file);
 });
 
 test("a variable that is set stays, in either case", () => {

@@ -5,7 +5,7 @@ import { needsReview, rubricRunSchema } from "../../../course/project/results";
 const conditionsSchema = v.object({
     /** A digest of the checks, hidden ones too, and of the setup, starter files and reference solution. */
     tests: v.string(),
-    /** A digest of the mirror's upstreams; null without a mirror. */
+    /** A digest of the mirror's upstreams, and of the settings of --internet; null without a mirror. */
     mirror: v.nullable(v.string()),
     /** A digest of the course's frozen projects. */
     frozen: v.string(),

@@ -2,14 +2,9 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
-import type { UpgradeListener } from "../../../hosting/server/listen";
+import { refuseUpgrade, type UpgradeListener } from "../../../hosting/server/listen";
 import { randomToken } from "../../api/codes";
 import { LIVE_LIMITS, LIVE_PATH } from "../../api/live/protocol";
-
-function refuse(socket: Duplex, status: string): void {
-    socket.on("error", () => socket.destroy());
-    socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
-}
 
 export class LiveEndpoint {
     readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: LIVE_LIMITS.messageBytes });
@@ -28,7 +23,7 @@ export class LiveEndpoint {
         return (request, socket, head) => {
             if (request.url!.split("?", 1)[0] === `/${LIVE_PATH}`) this.#upgrade(request, socket, head);
             else if (other) other(request, socket, head);
-            else refuse(socket, "404 Not Found");
+            else refuseUpgrade(socket, "404 Not Found");
         };
     }
 
@@ -42,7 +37,7 @@ export class LiveEndpoint {
     #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
         const ticket = new URLSearchParams(request.url!.split("?", 2)[1]).get("ticket") ?? "";
         const accept = this.#tickets.get(ticket);
-        if (!accept) return refuse(socket, "401 Unauthorized");
+        if (!accept) return refuseUpgrade(socket, "401 Unauthorized");
         this.#tickets.delete(ticket);
         this.#sockets.handleUpgrade(request, socket, head, accept);
     }

@@ -1,9 +1,11 @@
 /** `class` in a checkout or an installed package. */
 import { projectVersion } from "../../../shared/node/project";
 import { servedMirror } from "../../../hosting/mirror/route";
+import { RelayEndpoint } from "../../../hosting/relay/endpoint";
 import { ensurePage } from "../../../hosting/server/page";
 import { Builder } from "../../build/builder";
 import { openServedImage } from "../../build/served-image";
+import { openRelays } from "../../internet";
 import { openMirror, type MirrorSettings } from "../../mirror";
 import { separateExams } from "./exam-folders";
 import type { ClassSettings } from "./options";
@@ -32,12 +34,19 @@ export async function runInPackage(
     );
     const version = projectVersion();
     const mirror = await openMirror(mirroring);
+    const relays = await openRelays(mirroring);
+    const relay = relays && new RelayEndpoint(relays);
     const image = await openServedImage(new Builder());
     let sandboxes: SandboxService | undefined;
     try {
-        sandboxes = await openSandboxes(sandboxing, { courses: folders ?? [], mirror, packs: image.options.packs });
+        sandboxes = await openSandboxes(sandboxing, {
+            courses: folders ?? [],
+            mirror,
+            relays,
+            packs: image.options.packs,
+        });
         await runClass(
-            { ...settings, sandboxes, exams, verifier: openVerifier?.({ published, examSources }) },
+            { ...settings, sandboxes, relay, exams, verifier: openVerifier?.({ published, examSources }) },
             await publish({
                 ...image.options,
                 ...servedMirror(mirror),

@@ -1,5 +1,6 @@
 /** The process of one replay, or one run of a project's tests, for `class`. */
 import { once } from "node:events";
+import { openRelays } from "../../internet";
 import { openMirror } from "../../mirror";
 import { likenessOf } from "../../../classroom/grades/marking/similarity";
 import { testProject } from "../../../classroom/verify/test-project";
@@ -42,9 +43,15 @@ async function run(
         );
     const conditions = await conditionsOf(lesson, frozenCoursesInScope(), mirrored);
     if (!work.files) return conditions;
-    const [project, mirror] = [lesson.withSeed(""), await openMirror(mirrored)];
+    const [project, mirror, relays] = [lesson.withSeed(""), await openMirror(mirrored), await openRelays(mirrored)];
     return {
-        run: await testProject(project, work.files, { sandboxes, mirror, milliseconds, signal: stopped.signal }),
+        run: await testProject(project, work.files, {
+            sandboxes,
+            mirror,
+            relays,
+            milliseconds,
+            signal: stopped.signal,
+        }),
         conditions,
         ...likenessOf(work.files, project),
     };

@@ -2,6 +2,7 @@
 import type { Duplex } from "node:stream";
 import { withClassGit } from "../../../sandbox/internet/class-git";
 import { abortable } from "../../../shared/async/abort";
+import type { Stop } from "../../../shared/async/lifetime";
 import { DrydockError } from "../../../shared/errors";
 import type { Agent } from "../../../machine/agent/agent";
 import { connectAgent } from "../../../machine/agent/connect";
@@ -13,6 +14,7 @@ import type { Mirror, MirrorFile } from "../../../sandbox/internet/mirror/mirror
 import { withDefaultIndexes } from "../../../sandbox/internet/default-indexes/with-default-indexes";
 import { withMirror } from "../../../sandbox/internet/mirror/with-mirror";
 import { bundledSites, routeInternet, type BundledSites } from "../../../sandbox/internet/router";
+import type { GuestRelay } from "../../../sandbox/relay/guest-relay";
 import { imageBundle, type NodeInternetOptions } from "../../../image/headless/headless-internet";
 import { currentImage } from "../../../image/store/current-image";
 import type { GuestNetwork } from "../../gateway/guest-network";
@@ -20,11 +22,13 @@ import { Budget } from "./budget";
 import { limitedLink } from "./limited-link";
 import { limitedRequests } from "./limited-requests";
 import { CPU, limitBroken, SESSION } from "./limits";
+import { sandboxRelay, type RelaySource } from "./sandbox-relay";
 import { sandboxStorage } from "./storage/sandbox-storage";
 
 /** Sandboxes that get the same object share the parsed catalogue. */
 export interface InternetSources {
     mirror: Mirror | undefined;
+    relay?: RelaySource | undefined;
     /** Whether the real image comes before the catalogue's in a lesson. */
     prefersMirror?(lesson: string): boolean;
     /** The courses whose frozen projects answer in a lesson. */
@@ -43,6 +47,7 @@ const catalogues = new WeakMap<InternetSources, Catalogue>();
 
 /** Not by session: a sandbox can end its session to get a new one. */
 const budgets = new WeakMap<GuestNetwork, Budget>();
+const relays = new WeakMap<GuestNetwork, GuestRelay>();
 
 /**
  * `link`: the raw stream of the sandbox's second agent, which is destroyed at the end. Resolves when the session is over
@@ -57,6 +62,9 @@ export async function serveInternet(
 ): Promise<void> {
     const budget = budgets.get(network) ?? new Budget();
     budgets.set(network, budget);
+    const relay = relays.get(network) ?? sandboxRelay(network, sources.relay);
+    relays.set(network, relay);
+    let detach: Stop | undefined;
     const port = limitedLink(link, budget);
     let agent: Agent | undefined;
     try {
@@ -64,12 +72,19 @@ export async function serveInternet(
         // the student may have stopped or replaced the agent, which is no fault of the server
         agent = await connectAgent(port, { signal, limits: SESSION }).catch(() => undefined);
         if (!agent) return;
-        const serving = serve(agent, internetOf(agent, network, sources, catalogue, budget), network, budget);
+        const serving = serve(
+            agent,
+            relay.watch(internetOf(agent, network, sources, catalogue, budget)),
+            network,
+            budget,
+        );
+        detach = relay.attach(agent.connections);
         onServing?.();
         await abortable(serving, signal);
     } catch (thrown) {
         if (!signal.aborted) throw thrown;
     } finally {
+        detach?.();
         agent?.close();
         link.destroy();
     }
@@ -137,7 +152,8 @@ function internetOf(
     );
     const frozen = withFrozen(bundled, { ...guest, bundle, courses });
     const isFirst = (): boolean => sources.prefersMirror?.(network.lesson) ?? false;
-    const mirrored = withMirror(frozen, sources.mirror && metered(sources.mirror), { ...guest, isFirst });
+    const anyRegistry = (): boolean => relays.get(network)!.isOn;
+    const mirrored = withMirror(frozen, sources.mirror && metered(sources.mirror), { ...guest, isFirst, anyRegistry });
     return withClassGit(
         withDefaultIndexes(mirrored),
         () => network.git,

@@ -24,7 +24,8 @@ export function withOfferedMirror(own: Internet, mirrored: Internet, offer: Mirr
         // pip lacks a version. Given versions to substitute, it runs again, and with none it only gets the mirror's.
         if (isFirst && request.url.startsWith("http://python.lab/lacking?") && (await offer.ask()))
             return Response.json({ standIns: { pip: [] } });
-        const path = mirrorPathOf(request);
+        // where the real image comes first, the answer opens every registry
+        const path = mirrorPathOf(request, isFirst);
         if (path === undefined) return own(request, tell);
 
         if (path.startsWith("images/")) {

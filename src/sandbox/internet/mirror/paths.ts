@@ -43,13 +43,16 @@ export function wantedOfAnyHost(hostname: string, path: string): Wanted | undefi
 }
 
 /** The path for which `withMirror` may ask. */
-export function mirrorPathOf({ url }: Request): string | undefined {
+export function mirrorPathOf({ url }: Request, anyRegistry = false): string | undefined {
     const { hostname, pathname } = new URL(url);
     const path = decoded(pathname);
     if (path === undefined) return undefined;
     const project = hostname === "python.lab" ? /^\/simple\/([^/]+)\/$/.exec(path)?.[1] : undefined;
     if (project) return `pypi/${project}/index.json`;
-    return pulledPath(hostname, path) ?? (wantedOfIndex(hostname, path) ?? wantedOfAnyHost(hostname, path))?.path;
+    return (
+        pulledPath(hostname, path, anyRegistry) ??
+        (wantedOfIndex(hostname, path) ?? wantedOfAnyHost(hostname, path))?.path
+    );
 }
 
 export function decoded(path: string): string | undefined {

@@ -21,6 +21,7 @@ export interface PageMemory {
     /** When the machine began, in milliseconds since 1970, and what it has forgotten since. */
     since: number;
     gaps: readonly Gap[];
+    imported?: MachineLife["imported"];
     /** When it stood still to be kept: its point is dated later, when it is written. Missing in older texts. */
     at?: number | undefined;
     engine: EngineMemory;
@@ -69,6 +70,7 @@ const schema = v.object({
     key: v.string(),
     since: number,
     gaps: v.array(v.object({ from: number, to: number })),
+    imported: v.optional(v.array(v.string())),
     at: v.optional(number),
     // the engine reads it with the same care as what it has stored itself
     progress: v.looseObject({ lesson: v.string() }),
@@ -147,11 +149,12 @@ function parse(text: string): PageMemory | Unreadable {
     if (v.is(newer, value)) return "newer";
     const read = v.safeParse(schema, value);
     if (!read.success) return "damaged";
-    const { key, since, gaps, at, progress, commands, files, terminals, recordings } = read.output;
+    const { key, since, gaps, imported, at, progress, commands, files, terminals, recordings } = read.output;
     return {
         key,
         since,
         gaps,
+        ...(imported && { imported }),
         at,
         engine: { progress: progress as unknown as EngineMemory["progress"], commands },
         files: files && new Map(Object.entries(files).map(([path, content]) => [path, bytesOf(readBack(content))])),

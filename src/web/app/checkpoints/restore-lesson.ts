@@ -44,6 +44,7 @@ export function recalled(
         since: memory.since,
         // a guest on a server has forgotten nothing
         gaps: point ? [...memory.gaps, { from: memory.at ?? point.at, to: Date.now() }] : memory.gaps,
+        ...(memory.imported && { imported: memory.imported }),
     };
     return { ...starting, started, life };
 }

@@ -13,6 +13,7 @@ import { createHttpBundle } from "../../../sandbox/internet/http-bundle";
 import { memoryStorage } from "../../../sandbox/internet/hub/storage/storage";
 import type { Bundle } from "../../../sandbox/internet/internet";
 import { createInternet } from "../../../sandbox/internet/router";
+import { GuestRelay } from "../../../sandbox/relay/guest-relay";
 import { Traffic } from "../../../sandbox/internet/traffic";
 import { openPreview } from "../../../sandbox/preview/open";
 import { siteUrl } from "../../../shared/browser/site";
@@ -90,7 +91,7 @@ export async function compose(lesson: Lesson, config: Config, settings: Settings
     return { opened, session, workbench, createMachine };
 }
 
-/** Without the mirror, pack builds and the switch for going online: the host page decides what the guest asks for. */
+/** Without the mirror, the relay, pack builds and the switch for going online: the host page decides what the guest asks for. */
 function offlineNetwork(lessonId: string, config: Config, report: (error: DrydockError) => void): PageNetwork {
     const image = createHttpBundle(siteUrl("vm/").href);
     const bundle: Bundle = { open: (path, signal) => image.open(config.escapedPlus ? escapePlus(path) : path, signal) };
@@ -104,8 +105,10 @@ function offlineNetwork(lessonId: string, config: Config, report: (error: Drydoc
     const bundled = createInternet(bundle, { hubStorage: async () => memoryStorage(), standIns, report });
     const internet = withFrozen(bundled, { courses: () => frozenFor(lessonId), bundle, standIns, report });
     const traffic = new Traffic();
+    const notices = new GuestRelay();
     return {
-        internet: traffic.watch(withDefaultIndexes(internet)),
+        internet: traffic.watch(notices.watch(withDefaultIndexes(internet))),
+        attach: async guest => notices.attach(guest),
         missedImages: () => traffic.missed.state,
         exchanges: traffic,
         clear: () => traffic.clear(),

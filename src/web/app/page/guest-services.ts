@@ -5,7 +5,7 @@ import type { Lesson } from "../../../course/format/lesson";
 import type { Internet } from "../../../sandbox/internet/internet";
 import { isOwnWork } from "../session/real-images";
 import { withClassGit } from "../../../sandbox/internet/class-git";
-import { siteStorage } from "../../../shared/browser/site";
+import { openedLinkId, profileStorage } from "../../../shared/browser/profile";
 import { KeptValues } from "../../../shared/storage/saved-values";
 import { isFramed } from "../startup/framed";
 import { isLoopbackHost } from "../../../shared/domain/loopback";
@@ -16,6 +16,8 @@ import { MirrorConsent } from "../../../sandbox/internet/mirror/consent";
 import { createNetwork } from "../session/network";
 import { PagePacks } from "../session/packs";
 import { createPageInternet } from "../session/page-internet";
+import { PageRelay } from "../session/page-relay";
+import type { GuestRelay } from "../../../sandbox/relay/guest-relay";
 import type { Claim } from "./claim-lesson";
 import type { Page, Site } from "./page";
 import type { Visit } from "./visit";
@@ -27,7 +29,7 @@ export interface GuestServices {
     remote: ServerGuest | undefined;
     network: ServerGuest["network"] | ReturnType<typeof createNetwork>;
     /** For a VM that tests this project. It sees none of the student's pushed images. */
-    testInternet: (project: Lesson) => { internet: Internet; hasRealImages: boolean };
+    testInternet: (project: Lesson) => { internet: Internet; hasRealImages: boolean; connections: GuestRelay };
 }
 
 export async function openGuestServices(
@@ -46,8 +48,23 @@ export async function openGuestServices(
             : new (await import("../server-guest/native-guest")).NativeGuest(nativeSecret, standIns, presentId);
     // a page around this one could disguise the question
     const mayAsk = config.mirrorOffer && isLoopbackHost(location.host) && !isFramed();
-    const consent = mayAsk ? rememberedConsent() : undefined;
-    const parts = { consent, base, bundle, held, config, buildPack: packs.build, tell };
+    // with --internet, whoever runs the server has agreed, but not to a link
+    const isGiven = config.relay !== undefined && !config.mirrorOffer && !isFramed();
+    const consent = mayAsk || isGiven ? rememberedConsent(isGiven && !openedLinkId() ? "on" : "unasked") : undefined;
+    const offer = config.relay &&
+        consent && { ...config.relay, consent, site: new URL("..", base), credential: () => inClass?.classroom.token };
+    const relay = new PageRelay(offer);
+    const anyRegistry = (): boolean => relay.mode.state === "on";
+    const parts = {
+        anyRegistry,
+        consent: mayAsk ? consent : undefined,
+        base,
+        bundle,
+        held,
+        config,
+        buildPack: packs.build,
+        tell,
+    };
     const testInternet: GuestServices["testInternet"] = ({ id }) => ({
         internet: createPageInternet({
             ...parts,
@@ -57,6 +74,7 @@ export async function openGuestServices(
             hub: memoryStorage(),
         }),
         hasRealImages: config.mirror === true || consent?.choice.state === "on",
+        connections: relay.forGuest(),
     });
     if (remote) {
         remote.attempt = drill?.seed;
@@ -70,12 +88,12 @@ export async function openGuestServices(
         openHub: drill?.openHub,
     });
     const internet = withClassGit(own, () => inClass?.classroom.git, repository);
-    return { held, packs, remote, network: createNetwork(internet, standIns, consent), testInternet };
+    return { held, packs, remote, network: createNetwork(internet, standIns, consent, relay), testInternet };
 }
 
-/** The site's and not a profile's, so that it also holds in an opened link. */
-function rememberedConsent(): MirrorConsent {
-    const [kept, key] = [new KeptValues(siteStorage), "drydock.mirror"];
-    const stored = kept.read(key, "choice about the mirror", text => (text === "on" ? "on" : "off"));
-    return new MirrorConsent(stored ?? "unasked", choice => kept.write(key, choice));
+/** A profile's, so a link has its own. An answer under "drydock.mirror" was about the mirror alone, and does not count. */
+function rememberedConsent(unlessStored: "on" | "unasked"): MirrorConsent {
+    const [kept, key] = [new KeptValues(() => profileStorage()), "drydock.internet"];
+    const stored = kept.read(key, "choice about internet access", text => (text === "on" ? "on" : "off"));
+    return new MirrorConsent(stored ?? unlessStored, choice => kept.write(key, choice), openedLinkId() !== undefined);
 }

@@ -73,6 +73,7 @@ export async function showLesson(
         native: services.remote !== undefined,
         needs: needsOf(lesson),
         usesRealImages: () => usesRealImages(claim.presentLesson(), config, services.network),
+        importedCourseOf: ({ id }) => [courseOf(id)].find(course => course && site.opened.hasServed(course)),
         lesson: first,
         network: services.network,
         running,

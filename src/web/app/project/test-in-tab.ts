@@ -7,6 +7,7 @@ import type { ProjectFiles } from "../../../course/project/submitted-files";
 import { openGuest } from "../../../machine/guest/guest";
 import { renamePreloadedImages } from "../../../machine/guest/preloaded-images";
 import { abortable } from "../../../shared/async/abort";
+import type { Stop } from "../../../shared/async/lifetime";
 import type { GuestServices } from "../page/guest-services";
 import { needsOf } from "../session/machine-needs";
 import type { Opening } from "../startup/opening";
@@ -20,17 +21,22 @@ export async function testInTab(
     { signal, onItem }: Pick<RubricOptions, "signal" | "onItem">,
 ): Promise<ShownRun> {
     await abortable(packs.forLiveSetup(project), signal);
-    const { internet, hasRealImages } = testInternet(project);
+    const { internet, hasRealImages, connections } = testInternet(project);
     const requests = new RequestWatch();
+    requests.follow(connections);
+    let detach: Stop | undefined;
     const machine = opening.createMachine(needsOf(project));
     try {
-        const guest = await openGuest(machine, { internet: requests.watch(internet), signal });
+        const guest = await openGuest(machine, { internet: connections.watch(requests.watch(internet)), signal });
+        detach = connections.attach(guest.agent.connections);
+        await connections.applied;
         await machine.tuning?.loadModules(project.requires.images);
         if (hasRealImages) await guest.engineReady(signal).then(() => renamePreloadedImages(guest.agent, signal));
         return await runRubric(project, files, guest, { signal, onItem, requests, withTexts: true }).finally(
             guest.close,
         );
     } finally {
+        detach?.();
         await machine.stop();
     }
 }

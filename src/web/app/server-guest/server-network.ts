@@ -1,7 +1,8 @@
-/** The Network panel's data for a guest whose internet the server answers. It cannot go online. */
+/** The Network panel's data for a guest whose internet the server answers. The server decides whether it has internet access. */
 import type { MissedImage } from "../../../shared/domain/missing-image";
 import { Store } from "../../../shared/state/store";
 import type { NetworkCommand, NetworkUpdate } from "../../../sandbox/internet/remote-network";
+import type { RelayedConnection } from "../../../sandbox/internet/relayed-connection";
 import type { Exchange } from "../../../sandbox/internet/traffic";
 import type { GatewayMachine } from "../../../machine/remote/gateway-machine";
 import type { PageNetwork } from "../session/network";
@@ -9,6 +10,7 @@ import type { StandInChoice } from "../session/stand-ins";
 
 export class ServerNetwork implements PageNetwork {
     readonly exchanges = new Store<readonly Exchange[]>([]);
+    readonly connections = new Store<readonly RelayedConnection[]>([]);
     readonly online = new Store(false);
     readonly standIns: PageNetwork["standIns"];
     #missed: readonly MissedImage[] = [];
@@ -27,6 +29,7 @@ export class ServerNetwork implements PageNetwork {
     follow(machine: GatewayMachine): void {
         this.#machine = machine;
         this.#repository = undefined;
+        this.connections.set([]);
         machine.connected.listen(() => this.#sendSettings());
         machine.networkMessages.listen(update => this.#receive(update as NetworkUpdate));
     }
@@ -42,6 +45,10 @@ export class ServerNetwork implements PageNetwork {
 
     clear(): void {
         this.#send({ kind: "clear" });
+    }
+
+    endConnection(id?: number): void {
+        this.#send({ kind: "end", id });
     }
 
     setStandIns(on: boolean): void {
@@ -70,6 +77,7 @@ export class ServerNetwork implements PageNetwork {
 
     #receive(update: NetworkUpdate): void {
         if (update.kind === "missed") this.#missed = update.images;
+        else if (update.kind === "connections") this.connections.set(update.connections);
         else {
             const known = new Map(this.exchanges.state.map(one => [one.id, one]));
             this.exchanges.set(update.exchanges.map(one => (typeof one === "number" ? known.get(one)! : one)));

@@ -9,6 +9,8 @@ export interface MachineLife {
     since: number;
     /** What it has forgotten since, because it was set back to a kept point. */
     gaps: readonly Gap[];
+    /** The imported courses whose lessons it has run, if any. What they have started may still run. */
+    imported?: readonly string[] | undefined;
 }
 
 export const newLife = (): MachineLife => ({

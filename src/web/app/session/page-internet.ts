@@ -32,6 +32,8 @@ interface PageInternetParts {
     presentId: () => string;
     /** Whether the mirror's images come before the catalogue's now. */
     prefersMirror?: () => boolean;
+    /** Whether the guest has internet access now. */
+    anyRegistry?: () => boolean;
     tell: (error: DrydockError) => void;
     /** Where the student has to agree to the mirror. */
     consent?: MirrorConsent | undefined;
@@ -59,7 +61,7 @@ export function createPageInternet(parts: PageInternetParts): Internet {
     const own = withFrozen(internet, { courses: () => frozenFor(presentId()), bundle, standIns, report: tell });
     const mirror = config.mirror || consent ? createHttpMirror(new URL("..", base)) : undefined;
     const isFirst = (): boolean => parts.prefersMirror?.() ?? false;
-    const mirrored = withMirror(own, mirror, { standIns, isFirst });
+    const mirrored = withMirror(own, mirror, { standIns, isFirst, anyRegistry: parts.anyRegistry });
     return withDefaultIndexes(
         consent
             ? withOfferedMirror(own, mirrored, { choice: consent.choice, ask: () => consent.ask(), isFirst })

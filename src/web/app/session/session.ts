@@ -56,7 +56,9 @@ export interface SessionOptions extends ShellOpeners {
     beforeStart?(): Promise<void>;
     /** What the machine given to `start` was made for. */
     needs: MachineNeeds;
-    network: Network & Pick<PageNetwork, "internet" | "setMachine">;
+    network: Network & Pick<PageNetwork, "internet" | "setMachine" | "attach" | "setLesson">;
+    /** The id of the lesson's course, if the student has imported that. */
+    importedCourseOf?: (lesson: Lesson) => string | undefined;
     /** Whether the open lesson gets the real images in place of the catalogue's. */
     usesRealImages?: () => boolean;
     /** As in `Sandbox`. */
@@ -220,16 +222,20 @@ export class Session implements Sandbox {
             await abortable(started, abort.signal);
             mark("machine");
             this.#life = life && isResumed(machine) ? life : newLife();
+            this.#noteLesson(this.#lesson.lesson);
             this.#stage("agent");
             const open = this.#options.openGuest ?? openGuest;
             this.#options.network.setMachine?.({
                 isOutdated: machine.state.kind === "running" && machine.state.isOutdated === true,
             });
-            const { internet } = this.#options.network;
+            const { network } = this.#options;
+            const { internet } = network;
             const setClock = clockSetterFor(definitionOf(this.#lesson.lesson.engine.state.lesson.cluster));
             const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });
             lifetime.add(guest.close);
             void guest.agent.end.then(reason => abort.signal.aborted || this.#fail(reason));
+            if (network.attach) lifetime.add(await network.attach(guest.agent.connections));
+            abort.signal.throwIfAborted();
             this.#stage("files");
             this.#guest.resolve(guest); // the first shell starts meanwhile
             lifetime.add(() => this.#lesson.leave());
@@ -290,11 +296,22 @@ export class Session implements Sandbox {
 
     /** Changes to another lesson on the same machine. Resolves when its files are in the guest, if there is one. */
     async change(lesson: GuestLesson): Promise<void> {
+        this.#noteLesson(lesson);
         await this.#lesson.change(lesson);
         if (this.state.kind === "ready") await this.#makeWayForRealImages(await this.guest);
         if (this.inUse.state) this.inUse.set({ ...this.inUse.state, lesson: lesson.engine.state.lesson });
         if (this.state.kind === "ready") this.#loadModules((await this.guest).machine, lesson);
         lesson.engine.checkSoon();
+    }
+
+    /** Before the lesson runs anything: an imported course must not get the student's internet access. */
+    #noteLesson({ engine }: GuestLesson): void {
+        const { lesson } = engine.state;
+        const course = this.#options.importedCourseOf?.(lesson);
+        const { imported = [] } = this.#life;
+        if (course !== undefined && !imported.includes(course))
+            this.#life = { ...this.#life, imported: [...imported, course] };
+        this.#options.network.setLesson?.(lesson, this.#life.imported ?? []);
     }
 
     #loadModules({ tuning }: Machine, { engine }: GuestLesson): void {

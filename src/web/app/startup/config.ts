@@ -34,6 +34,8 @@ const configSchema = v.object({
     mirror: v.optional(v.boolean()),
     /** It responds too, but only to its own computer, and the student has to agree first. */
     mirrorOffer: v.optional(v.boolean()),
+    /** The server makes real connections for VMs, and /relay responds. With `mirrorOffer`, the student has to agree first. */
+    relay: v.optional(v.object({ ports: v.array(v.number()) })),
     /** The image's files are stored as `escapePlus` names them. */
     escapedPlus: v.optional(v.boolean()),
     /** /prefetch/ responds. */

@@ -11,27 +11,37 @@
         <AlertDialog.Overlay class="dialog-backdrop" />
         <AlertDialog.Content class="dialog" preventScroll={false} onEscapeKeydown={() => view.setMirror(false)}>
             <div class="dialog-head">
-                <AlertDialog.Title level={2} class="dialog-title">{t("Fetch through this computer?")}</AlertDialog.Title
+                <AlertDialog.Title level={2} class="dialog-title"
+                    >{t("Give the machine internet access?")}</AlertDialog.Title
                 >
             </div>
             <div class="dialog-body">
                 <AlertDialog.Description
                     >{t(
-                        "Your command needs an image or a package from outside Drydock's catalogue. This computer can download it from the public registries, such as Docker Hub, and keep a copy. The command then continues.",
+                        "A command needs something from outside Drydock's catalogue. The computer that serves this page can connect to the internet for it. The command then continues.",
                     )}</AlertDialog.Description
                 >
                 <p>
                     {t(
-                        "The registries see this computer's address and what you ask for. Your files stay here. You can change your answer in the Network tab.",
+                        "In the playground and in projects, any program in the machine can then reach public hosts and send them your workspace's files, but it cannot reach your local network. The Network tab lists the connections, and has a switch.",
                     )}
                 </p>
+                {#if view.asksForOthers}
+                    <p>
+                        <strong
+                            >{t(
+                                "This machine runs code from a link or an imported course. Allow it only if you trust the author.",
+                            )}</strong
+                        >
+                    </p>
+                {/if}
             </div>
             <div class="dialog-foot">
                 <AlertDialog.Cancel class="button" onclick={() => view.setMirror(false)}
                     >{t("Use only the catalogue")}</AlertDialog.Cancel
                 >
                 <AlertDialog.Action class="button primary" onclick={() => view.setMirror(true)}
-                    >{t("Fetch")}</AlertDialog.Action
+                    >{t("Allow")}</AlertDialog.Action
                 >
             </div>
         </AlertDialog.Content>

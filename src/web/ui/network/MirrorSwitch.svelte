@@ -12,11 +12,13 @@
 <SwitchRow>
     <CloudDownload size={16} aria-hidden="true" />
     <p>
-        <strong id="mirror-name">{t("Mirror")}</strong>
+        <strong id="mirror-name">{t("Internet access")}</strong>
         <span id="mirror-words"
-            >{on
-                ? t("This computer downloads real images and packages from their registries.")
-                : t("Off. Images and packages come only from the catalogue.")}</span
+            >{!on
+                ? t("Off. The machine cannot connect to real hosts.")
+                : view.isLesson
+                  ? t("Lessons use it only for images and packages that the catalogue lacks.")
+                  : t("The machine can connect to public hosts.")}</span
         >
     </p>
     <Switch {on} labelledby="mirror-name" describedby="mirror-words" onclick={() => view.setMirror(!on)} />

@@ -4,6 +4,7 @@
     import { t, translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import Rich from "../translation/Rich.svelte";
+    import Connections from "./Connections.svelte";
     import ExchangeRow from "./ExchangeRow.svelte";
     import MirrorSwitch from "./MirrorSwitch.svelte";
     import OnlineSwitch from "./OnlineSwitch.svelte";
@@ -55,6 +56,7 @@
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
     <div class="side-body" tabindex="0" role="group" aria-label={t("Network requests")}>
+        {#if view.connections.length > 0}<Connections />{/if}
         {#if view.entries.length > 0}
             <table class="full-table">
                 <caption class="visually-hidden">{t("The machine's requests to its internet, newest first")}</caption>
@@ -75,7 +77,7 @@
                     {/if}
                 {/each}
             </table>
-        {:else if view.count > 0}
+        {:else if view.count > 0 && view.connections.length === 0}
             <div class="nothing">
                 <h2>{t("No requests match the filter")}</h2>
                 <button
@@ -86,7 +88,7 @@
                     }}>{t("Show all")}</button
                 >
             </div>
-        {:else}
+        {:else if view.count === 0}
             <div class="nothing">
                 <h2>{t("No requests yet")}</h2>
                 <p>

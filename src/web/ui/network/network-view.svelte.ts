@@ -1,6 +1,8 @@
 import { standInWords, type StandIn } from "../../../shared/domain/missing-image";
 import { transfersOf, type Transfer } from "../../../sandbox/internet/hub/transfers";
 import type { MirrorChoice } from "../../../sandbox/internet/mirror/offered-mirror";
+import type { RelayedConnection } from "../../../sandbox/internet/relayed-connection";
+import type { RelayMode } from "../../../sandbox/relay/guest-relay";
 import type { Exchange } from "../../../sandbox/internet/traffic";
 import { Watched } from "../common/watched.svelte";
 import type { Network, StandInState } from "../sandbox";
@@ -25,6 +27,8 @@ export class NetworkView {
     readonly #standIns: Watched<StandInState>;
     readonly #mirror: Watched<MirrorChoice> | undefined;
     readonly #asksForMirror: Watched<boolean> | undefined;
+    readonly #connections: Watched<readonly RelayedConnection[]> | undefined;
+    readonly #relayMode: Watched<RelayMode> | undefined;
     readonly #transfers = $derived.by(() => transfersOf(this.#exchanges.state, this.#now));
 
     constructor(network: Network) {
@@ -34,6 +38,8 @@ export class NetworkView {
         this.#standIns = new Watched(network.standIns);
         this.#mirror = network.mirror && new Watched(network.mirror.choice);
         this.#asksForMirror = network.mirror && new Watched(network.mirror.isAsking);
+        this.#connections = network.connections && new Watched(network.connections);
+        this.#relayMode = network.relayMode && new Watched(network.relayMode);
     }
 
     get now(): number {
@@ -53,8 +59,34 @@ export class NetworkView {
         return this.#online.state;
     }
 
+    /** The relay makes the browser's own way out unnecessary. While that is on, its switch stays. */
     get canGoOnline(): boolean {
-        return this.#network.setOnline !== undefined;
+        const hasRelay = !["absent", "lesson", undefined].includes(this.#relayMode?.state);
+        return this.#network.setOnline !== undefined && (!hasRelay || this.online);
+    }
+
+    get isLesson(): boolean {
+        return this.#relayMode?.state === "lesson";
+    }
+
+    /** After the filter: those that are open, then the others, each newest first. */
+    get connections(): readonly RelayedConnection[] {
+        if (this.who !== "all" && this.who !== "online") return [];
+        return (this.#connections?.state ?? [])
+            .filter(({ host, port }) => this.#wanted.every(word => `${host}:${port}`.includes(word)))
+            .sort((one, other) => Number(other.state === "open") - Number(one.state === "open") || other.id - one.id);
+    }
+
+    get hasOpenConnections(): boolean {
+        return this.#connections?.state.some(({ state }) => state === "open") ?? false;
+    }
+
+    endConnection(id?: number): void {
+        this.#network.endConnection?.(id);
+    }
+
+    get asksForOthers(): boolean {
+        return this.#network.mirror?.isForOthers ?? false;
     }
 
     setOnline(on: boolean): void {
@@ -102,7 +134,7 @@ export class NetworkView {
     }
 
     get count(): number {
-        return this.#exchanges.state.length;
+        return this.#exchanges.state.length + (this.#connections?.state.length ?? 0);
     }
 
     /** Newest first, after the filter. */
@@ -143,13 +175,17 @@ export class NetworkView {
         this.#detailed = toggled(this.#detailed, exchange);
     }
 
-    #passes(entry: Entry): boolean {
-        const exchanges = entry.kind === "transfer" ? entry.transfer.exchanges : [entry.exchange];
-        const title = entry.kind === "transfer" ? transferTitle(entry.transfer) : (entry.exchange.standIn?.asked ?? "");
-        const wanted = this.words
+    get #wanted(): string[] {
+        return this.words
             .toLowerCase()
             .split(/\s+/)
             .filter(word => word !== "");
+    }
+
+    #passes(entry: Entry): boolean {
+        const exchanges = entry.kind === "transfer" ? entry.transfer.exchanges : [entry.exchange];
+        const title = entry.kind === "transfer" ? transferTitle(entry.transfer) : (entry.exchange.standIn?.asked ?? "");
+        const wanted = this.#wanted;
         return exchanges.some(
             exchange =>
                 (this.who === "all" || whoOf(exchange) === this.who) &&

@@ -68,6 +68,20 @@ describe("the question", () => {
         expect([registry.registry.asked, save.mock.calls]).toEqual([[], [["off"]]]);
     });
 
+    test("comes for a registry of any name, but not in a lesson", async () => {
+        for (const isFirst of [true, false]) {
+            const ask = vi.fn(async () => false);
+            const own = createInternet(bundle);
+            const internet = withOfferedMirror(own, own, {
+                choice: new Store<MirrorChoice>("unasked"),
+                ask,
+                isFirst: () => isFirst,
+            });
+            await internet(new Request("https://registry.example.org/v2/acme/tool/manifests/1"));
+            expect(ask).toHaveBeenCalledTimes(Number(isFirst));
+        }
+    });
+
     test("does not come for an image of the catalogue", async () => {
         const { registry, pull } = await page();
         expect((await pull("nginx:latest")).ok).toBe(true);
