@@ -268,14 +268,14 @@ test("an instruction that the CPU lacks is illegal for the program, and the comm
     const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
     onTestFinished(() => warn.mockRestore());
     const { agent } = await start();
-    // vfmadd132ps xmm0, xmm0, xmm0
+    // vaesenc ymm0, ymm0, ymm0
     const script = `import ctypes, mmap
 code = mmap.mmap(-1, 4096, prot=7)
-code.write(bytes.fromhex("c4e27998c0c3"))
+code.write(bytes.fromhex("c4e27ddcc0c3"))
 ctypes.CFUNCTYPE(None)(ctypes.addressof(ctypes.c_char.from_buffer(code)))()`;
     const { code } = await agent.exec(["docker", "run", "--rm", "python:3.13-slim", "python", "-c", script]);
     expect(code).toBe(128 + 4);
-    expect(warn.mock.calls).toEqual([[expect.stringMatching(/does not have: C4 E2 79 98.* \(FMA\)/)]]);
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/does not have: C4 E2 7D DC.* \(VAES\)/)]]);
 });
 
 describe("a snapshot that cannot be used", () => {

@@ -7,6 +7,7 @@ import { Handlers } from "./execution/interpreter";
 import { statusFlags, storedFlags } from "./flags";
 import { MemoryViews, type Bus, type Host } from "./host";
 import { ENCODINGS } from "./instructions/all";
+import { writeAesTables } from "./instructions/simd/aes";
 import { HANDLER_LIMIT, OPEN_BUS, OWNED_AREAS, PAGE_BYTES, QUEUE_LIMIT, TABLE_AREA } from "./layout";
 import type { HashPage, PageName } from "./linking/page-names";
 import type { RecordedPage } from "./linking/recorder";
@@ -89,6 +90,7 @@ export class Cpu {
         });
 
         writeDecoderTables(this.memory.words, ENCODINGS);
+        writeAesTables(this.memory.bytes);
         this.memory.bytes.fill(0xff, OPEN_BUS, OPEN_BUS + PAGE_BYTES);
         this.memory.write(ram.start, start);
         this.memory.write(ram.bytes, bytes);

@@ -102,7 +102,7 @@ export class Instruction {
             (this.has(Form.Lock) && !(traits.has("lock") && this.has(Form.Memory))) ||
             (this.has(Form.Vvvv) && !traits.has("vvvv")) ||
             (this.has(Form.Ymm) ? !traits.has("ymm") && !traits.has("l1") : traits.has("l1")) ||
-            (this.has(Form.Wide) && traits.has("w0"));
+            traits.has(this.has(Form.Wide) ? "w0" : "w1");
         if (isInvalid) this.fault(Vector.InvalidOpcode);
         else if (traits.has("privileged") && this.isUser) this.fault(Vector.GeneralProtection);
         else return this.definition.semantics(this);
@@ -163,12 +163,12 @@ export class Instruction {
         return this.has(Form.Memory) ? this.memory(this.address(), size, use) : this.gpr(this.fields.rm, size);
     }
 
-    /** The memory operand's offset in its segment, as LEA gives it. */
-    offset(): Value {
-        const { base, index, scale, displacement } = this.fields;
+    /** The memory operand's offset in its segment, as LEA gives it. `index` replaces the value of the index register. */
+    offset(index?: Value): Value {
+        const { base, scale, displacement } = this.fields;
         const type = typeOfSize(this.addressSize);
         return this.#addressPart(base, type)
-            .add(this.#addressPart(index, type).shl(scale))
+            .add((index?.to(type) ?? this.#addressPart(this.fields.index, type)).shl(scale))
             .add(displacement.signed(4, type))
             .low(this.addressSize);
     }

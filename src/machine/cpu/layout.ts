@@ -62,6 +62,10 @@ export const DISCARDED = allocateTable(PAGE_BYTES);
 export const DECODER_TABLES_BYTES = 256 << 10;
 export const DECODER_TABLES = allocateTable(DECODER_TABLES_BYTES);
 
+/** See instructions/simd/aes.ts. */
+export const AES_TABLE_BYTES = 256 * 8;
+export const AES_TABLES = allocateTable(4 * AES_TABLE_BYTES);
+
 /** Pairs of a form and the number of its handler, by a hash of the form. */
 export const HANDLER_CACHE_BITS = 14;
 export const HANDLER_CACHE = allocateTable(8 << HANDLER_CACHE_BITS);

@@ -141,6 +141,9 @@ export const fpu = {
     valid: register("fpuValid", 4),
 };
 
+/** What CPUID announces: a `Model` of system/cpuid.ts. It is chosen at boot, since a guest asks only once. */
+export const model = register("model", 4);
+
 export const halted = register("halted", 4);
 /** The instruction after the last STI. It runs before any interrupt, so that `sti; hlt` misses none. */
 export const interruptShadow = register("interruptShadow", 8);

@@ -125,9 +125,9 @@ describe.runIf(canRunNatively()).each(ARCHITECTURES)("$debian programs", { timeo
     });
 
     test.each(GO_PACKAGES)("pass Go's tests of %s", async name => {
-        // Go skips the tests that need a second core or carry-less multiplication, and the VM has neither
+        // Go skips the tests that need a second core, which the VM lacks
         const results = await compare(
-            `GODEBUG=cpu.pclmulqdq=off taskset -c 0 /go/${basename(name)}.test -test.short -test.v -test.skip 'TestFp|TestAllocations'`,
+            `taskset -c 0 /go/${basename(name)}.test -test.short -test.v -test.skip 'TestFp|TestAllocations'`,
             /^--- \w+: \w+/gm,
         );
         expect(results.filter(line => line.includes("PASS")).length).toBeGreaterThan(4);

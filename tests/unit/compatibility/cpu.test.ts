@@ -21,6 +21,12 @@ describe.each(releasesWith("cpu-state.json"))("the CPU's state of %s", release =
         expect(BigInt(now.timestamp)).toBeGreaterThan(BigInt(then.timestamp));
     });
 
+    test("keeps the CPU model that its guest booted with, which is zero if it names none", () => {
+        const { state, pc } = restored(release);
+        const [then, now] = [state, pc.get_state()].map(list => JSON.parse(list[120] as string));
+        expect(now.registers.model).toBe(then.registers.model ?? "00000000");
+    });
+
     test("resumes its program, with the registers, the carry flag and the PIC's mask", () => {
         const { cpu, ram } = restored(release);
         ram[AT.proceed] = 1;

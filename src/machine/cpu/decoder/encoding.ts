@@ -20,8 +20,10 @@ const TRAITS = [
     "lock",
     // the immediate selects the operation, so each value is a form of its own
     "selector",
-    // VEX.vvvv is an operand; VEX.L may be set; must be set; VEX.W must be clear
-    ...(["vvvv", "ymm", "l1", "w0"] as const),
+    // VEX.vvvv is an operand; VEX.L may be set; must be set; VEX.W must be clear; must be set
+    ...(["vvvv", "ymm", "l1", "w0", "w1"] as const),
+    // the address has a SIB byte, whose index is a vector register
+    "vsib",
     // works on the MMX registers
     "mmx",
     // only at privilege level 0

@@ -17,7 +17,7 @@ export const [SEGMENT_SHIFT, FORM_SHIFT] = [4, 6];
 export const enum Entry {
     ModRm = 1 << 16,
     Group = 1 << 17,
-    /** With VEX.L it is another instruction, mostly of AVX2. */
+    /** With VEX.L it is invalid, or belongs to a later extension such as VAES. */
     Only128 = 1 << 18,
     AnyMod = 1 << 19,
     Selector = 1 << 20,

@@ -41,6 +41,7 @@ export interface Format {
     exponentBits: number;
 }
 
+export const HALF: Format = { bytes: 2, precision: 11, exponentBits: 5 };
 export const SINGLE: Format = { bytes: 4, precision: 24, exponentBits: 8 };
 export const DOUBLE: Format = { bytes: 8, precision: 53, exponentBits: 11 };
 /** It stores its leading one. */
@@ -224,6 +225,17 @@ export const multiply: Arithmetic = (environment, a, b) => {
     if (hasZero || hasInfinity) return hasZero ? zero(negative) : infinity(negative);
     return make("finite", negative, a.significand * b.significand, a.exponent + b.exponent);
 };
+
+/** a × b + c, exactly. */
+export function multiplyAdd(environment: Environment, a: Float, b: Float, c: Float): Float {
+    const nan = propagateNaN(environment, propagateNaN(environment, a, b) ?? c, c);
+    if (nan) return nan;
+    const { exceptions } = environment;
+    const sum = add(environment, multiply(environment, a, b), c);
+    // an invalid operation takes precedence over a denormal factor
+    if (isNaN(sum)) environment.exceptions = exceptions | Exception.Invalid;
+    return sum;
+}
 
 /** Enough extra bits for 66 in a quotient or root of any significands. */
 const GUARD = 140;

@@ -9,9 +9,9 @@ import { allocateState } from "../layout";
 import { mxcsr, scratch } from "../state";
 import { Vector } from "../system/faults";
 import { helper, hostFunction } from "../wasm/linker";
-import { and, andNot, f32x4, i8x16, not, or, ZEROS, type Binary, type FloatLanes } from "../wasm/simd";
+import { and, andNot, f32x4, i8x16, not, or, ZEROS, type FloatLanes } from "../wasm/simd";
 import { cell, leave, pin, variable, when } from "../wasm/statements";
-import { i32, I32, V128, type Value } from "../wasm/value";
+import { i32, I32, V128, type Type, type Value } from "../wasm/value";
 import { chargeSoftOperation } from "./cost";
 import { DOUBLE, Exception, SINGLE, type Environment, type Format } from "./softfloat";
 
@@ -27,17 +27,19 @@ export interface FloatOperation {
     /** The widths of a lane of the operands and of the result. */
     from: number;
     to: number;
+    /** Whether there is a third operand, `c`. Otherwise that is `b` again. */
+    isTernary?: boolean;
     /** Right for rounding to nearest, where `isOrdinary` holds. */
-    native: Binary;
+    native: (a: Value, b: Value, c: Value) => Value;
     /** A mask: no operand is a NaN, and no exception but Inexact has occurred. */
     isOrdinary?: (a: Value, b: Value, result: Value) => Value;
     /** A mask, for operands and results that are moderate. Absent if the operation never rounds. */
-    isExact?: (a: Value, b: Value, result: Value) => Value;
+    isExact?: (a: Value, b: Value, result: Value, c: Value) => Value;
     /** One lane, from the bits of the operands. */
-    exact(environment: Environment, a: bigint, b: bigint): bigint;
+    exact(environment: Environment, a: bigint, b: bigint, c: bigint): bigint;
 }
 
-const OPERANDS = allocateState(32);
+const OPERANDS = allocateState(3 * 16);
 const isUnmasked = scratch(4);
 const all = (mask: Value): Value => i8x16.allTrue(mask);
 
@@ -58,10 +60,11 @@ const isDenormal = (lanes: FloatLanes, a: Value): Value =>
     andNot(lanes.less(lanes.abs(a), smallestNormal(lanes)), isZero(lanes, a));
 
 /** Emits an operation. `count`: how many lanes count; the others must repeat them, and are undefined in the result. */
-export type FloatEmitter = (x: Instruction, a: Value, b: Value, count?: number) => Value;
+export type FloatEmitter = (x: Instruction, a: Value, b: Value, count?: number, c?: Value) => Value;
 
 export function floatEmitter(operation: FloatOperation): FloatEmitter {
     const { lanes, from, to, native, isOrdinary, isExact } = operation;
+    const arity = operation.isTernary ? 3 : 2;
 
     const exact = hostFunction([I32], undefined, ({ memory }: Host, count: number) => {
         chargeSoftOperation(memory);
@@ -74,8 +77,10 @@ export function floatEmitter(operation: FloatOperation): FloatEmitter {
             flushToZero: (control & MXCSR.flushToZero) !== 0,
         };
         const results: bigint[] = [];
-        for (let at = OPERANDS; results.length < count; at += from)
-            results.push(operation.exact(environment, memory.readBig(at, from), memory.readBig(at + 16, from)));
+        for (let at = OPERANDS; results.length < count; at += from) {
+            const [a, b] = [memory.readBig(at, from), memory.readBig(at + 16, from)];
+            results.push(operation.exact(environment, a, b, arity === 3 ? memory.readBig(at + 32, from) : b));
+        }
         memory.bytes.fill(0, OPERANDS, OPERANDS + 16);
         results.forEach((result, index) => memory.writeBig(OPERANDS + index * to, to, result));
         // an unmasked exception in the operands stops the instruction before it computes
@@ -85,11 +90,13 @@ export function floatEmitter(operation: FloatOperation): FloatEmitter {
         memory.write(isUnmasked, exceptions & ~environment.masks);
     });
 
-    const careful = helper("sseCareful", [V128, V128, I32], V128, (a, b, count) => {
+    const careful = helper("sseCareful", [I32, ...Array<Type>(arity).fill(V128)], V128, (count, a, b, c = b) => {
+        const operands = [a, b, c].slice(0, arity);
         isUnmasked.set(0);
-        const result = pin(native(a, b));
+        const result = pin(native(a, b, c));
         const ordinary = isOrdinary ? all(isOrdinary(a, b, result)) : i32(1);
-        const denormals = lanes && [a, b, ...(from === to ? [result] : [])].map(value => isDenormal(lanes, value));
+        const denormals =
+            lanes && [...operands, ...(from === to ? [result] : [])].map(value => isDenormal(lanes, value));
         const normal = denormals ? all(not(denormals.reduce((any, mask) => or(any, mask)))) : i32(1);
         when(
             mxcsr
@@ -100,43 +107,29 @@ export function floatEmitter(operation: FloatOperation): FloatEmitter {
             () => {
                 when(isExact ? mxcsr.and(Exception.Inexact) : i32(1), () => leave(result));
                 if (!isExact) return;
-                when(lanes ? all(and(isModerate(lanes, a), isModerate(lanes, b))) : i32(1), () => {
-                    when(all(isExact(a, b, result)).isZero(), () => mxcsr.set(mxcsr.or(Exception.Inexact)));
+                when(lanes ? all(operands.map(value => isModerate(lanes, value)).reduce(and)) : i32(1), () => {
+                    when(all(isExact(a, b, result, c)).isZero(), () => mxcsr.set(mxcsr.or(Exception.Inexact)));
                     leave(result);
                 });
             },
         );
-        cell(16, OPERANDS).set(a);
-        cell(16, OPERANDS + 16).set(b);
+        operands.forEach((value, index) => cell(16, OPERANDS + 16 * index).set(value));
         exact(count);
         return cell(16, OPERANDS);
     });
 
     const usual = MASKS | (isExact ? Exception.Inexact : 0);
     const relevant = usual | ROUNDING | MXCSR.denormalsAreZero | (isExact ? MXCSR.flushToZero : 0);
-    return (x, left, right, count = 16 / Math.max(from, to)) => {
+    return (x, left, right, count = 16 / Math.max(from, to), third) => {
         const [a, b] = [pin(left), pin(right)];
-        const result = variable(native(a, b));
+        const c = pin(third ?? b);
+        const result = variable(native(a, b, c));
         const isUnusual = mxcsr.and(relevant).ne(usual);
         const slowPath = (): void => {
-            result.set(careful(a, b, count));
+            result.set(careful(count, a, b, c));
             x.faultIf(isUnmasked, Vector.SimdFloatingPoint);
         };
         when(isOrdinary ? isUnusual.or(all(isOrdinary(a, b, result)).isZero()) : isUnusual, slowPath, "unlikely");
         return result;
     };
-}
-
-/** Whether `product` is exactly a × b, by Dekker's splitting. */
-export function isExactProduct(lanes: FloatLanes, a: Value, b: Value, product: Value): Value {
-    const { add, sub, mul } = lanes;
-    const split = (value: Value): [Value, Value] => {
-        const scaled = pin(mul(value, lanes.constant(lanes === f32x4 ? 2 ** 12 + 1 : 2 ** 27 + 1)));
-        const high = pin(sub(scaled, sub(scaled, value)));
-        return [high, pin(sub(value, high))];
-    };
-    const [[aHigh, aLow], [bHigh, bLow]] = [split(a), split(b)];
-    const rounded = pin(mul(a, b));
-    const error = add(add(add(sub(mul(aHigh, bHigh), rounded), mul(aHigh, bLow)), mul(aLow, bHigh)), mul(aLow, bLow));
-    return and(isZero(lanes, error), lanes.eq(rounded, product));
 }

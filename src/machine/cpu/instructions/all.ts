@@ -7,6 +7,7 @@ import { Vector } from "../system/faults";
 import { hostFunction } from "../wasm/linker";
 import { binaryArithmetic } from "./binary-arithmetic";
 import { bitAndByte } from "./bit-and-byte";
+import { bitManipulation } from "./bit-manipulation";
 import { controlTransfer } from "./control-transfer";
 import { dataTransfer } from "./data-transfer";
 import { decimalArithmetic } from "./decimal-arithmetic";
@@ -16,8 +17,13 @@ import { inputOutput } from "./input-output";
 import { miscellaneous } from "./miscellaneous";
 import { segmentRegisters } from "./segment-registers";
 import { shiftAndRotate } from "./shift-and-rotate";
+import { aes } from "./simd/aes";
+import { carrylessMultiplication } from "./simd/carryless-multiplication";
 import { floatArithmetic } from "./simd/float-arithmetic";
 import { conversions } from "./simd/conversions";
+import { fusedMultiplyAdd } from "./simd/fused-multiply-add";
+import { gathers } from "./simd/gathers";
+import { halfPrecision } from "./simd/half-precision";
 import { integerArithmetic } from "./simd/integer-arithmetic";
 import { moves } from "./simd/moves";
 import { sha } from "./simd/sha";
@@ -55,6 +61,12 @@ export const DEFINITIONS: readonly Definition[] = [
     ...conversions,
     ...stringComparisons,
     ...sha,
+    ...bitManipulation,
+    ...gathers,
+    ...fusedMultiplyAdd,
+    ...halfPrecision,
+    ...aes,
+    ...carrylessMultiplication,
 ];
 
 const reportUnknown = hostFunction([], undefined, ({ memory, bus }: Host) => {

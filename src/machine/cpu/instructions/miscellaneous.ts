@@ -2,7 +2,7 @@
 import { hex } from "../decoder/encoding";
 import type { Host } from "../host";
 import { define, type Definition, type Instruction } from "../instruction";
-import { cr4, Flag, gpr, Gpr, msr, xcr0 } from "../state";
+import { cr4, Flag, gpr, Gpr, model, msr, xcr0 } from "../state";
 import { identify } from "../system/cpuid";
 import { Vector } from "../system/faults";
 import { hostFunction } from "../wasm/linker";
@@ -14,7 +14,11 @@ export const timestamp = hostFunction([], I64, (host: Host) => host.bus.timestam
 const random = hostFunction([], I64, () => crypto.getRandomValues(new BigInt64Array(1))[0]);
 
 const cpuid = hostFunction([I32, I32], undefined, ({ memory }: Host, leaf: number, subleaf: number) => {
-    const values = identify(leaf >>> 0, subleaf >>> 0, { cr4: memory.read(cr4), xcr0: memory.read(xcr0) });
+    const values = identify(leaf >>> 0, subleaf >>> 0, {
+        cr4: memory.read(cr4),
+        xcr0: memory.read(xcr0),
+        model: memory.read(model),
+    });
     [Gpr.Ax, Gpr.Bx, Gpr.Cx, Gpr.Dx].forEach((register, index) =>
         memory.write(gpr(register), (values[index] ?? 0) >>> 0),
     );

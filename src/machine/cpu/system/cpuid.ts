@@ -4,6 +4,14 @@
  */
 import { PHYSICAL_ADDRESS_BITS } from "../memory/paging";
 
+/** Saved with the registers. Every model runs all instructions, but an older one does not announce them. */
+export const enum Model {
+    /** x86-64-v2 with AVX and SHA: the CPU of release 1.2.0, whose states name no model. */
+    V2,
+    /** Adds x86-64-v3, AES and PCLMULQDQ. */
+    V3,
+}
+
 const bits = (features: Record<string, number>): number =>
     Object.values(features).reduce((all, bit) => all | (1 << bit), 0);
 
@@ -31,6 +39,8 @@ const BASIC_C = bits({
     hypervisor: 31,
 });
 const STRUCTURED_B = bits({ fsgsbase: 0, erms: 9, sha: 29 });
+const V3_BASIC_C = bits({ pclmulqdq: 1, fma: 12, aes: 25, f16c: 29 });
+const V3_STRUCTURED_B = bits({ bmi1: 3, avx2: 5, bmi2: 8 });
 const EXTENDED_D = bits({ ...COMMON, syscall: 11, nx: 20, mmxext: 22, rdtscp: 27, lm: 29 });
 const EXTENDED_C = bits({ lahf: 0, lzcnt: 5, prefetchw: 8 });
 
@@ -40,15 +50,25 @@ const [CR4_OSXSAVE_BIT, OSXSAVE_BIT] = [18, 27];
 export const XSAVE = { header: 512, avx: 576, end: 832 };
 
 /** Returns EAX, EBX, ECX and EDX. Those that are left out are zero. */
-export function identify(leaf: number, subleaf: number, { cr4, xcr0 }: { cr4: number; xcr0: number }): number[] {
+export function identify(
+    leaf: number,
+    subleaf: number,
+    { cr4, xcr0, model }: { cr4: number; xcr0: number; model: Model },
+): number[] {
+    const isV3 = model >= Model.V3;
     switch (leaf) {
         case 0:
             return [0xd, VENDOR_B, VENDOR_C, VENDOR_D];
         case 1:
             // CLFLUSH works on 8 times 8 bytes
-            return [SIGNATURE, 8 << 8, BASIC_C | (((cr4 >> CR4_OSXSAVE_BIT) & 1) << OSXSAVE_BIT), BASIC_D];
+            return [
+                SIGNATURE,
+                8 << 8,
+                BASIC_C | (isV3 ? V3_BASIC_C : 0) | (((cr4 >> CR4_OSXSAVE_BIT) & 1) << OSXSAVE_BIT),
+                BASIC_D,
+            ];
         case 7:
-            return subleaf === 0 ? [0, STRUCTURED_B] : [];
+            return subleaf === 0 ? [0, STRUCTURED_B | (isV3 ? V3_STRUCTURED_B : 0)] : [];
         case 0xd:
             if (subleaf === 0) return [7, xcr0 & 4 ? XSAVE.end : XSAVE.avx, XSAVE.end];
             return subleaf === 2 ? [XSAVE.end - XSAVE.avx, XSAVE.avx] : [];

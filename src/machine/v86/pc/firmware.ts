@@ -5,6 +5,7 @@
 import type { Bytes } from "../../../shared/bytes/bytes";
 import type { CpuState } from "../../cpu/cpu";
 import type { Bus } from "../../cpu/host";
+import { Model } from "../../cpu/system/cpuid";
 import { wrongFormat } from "../../errors";
 
 export interface Kernel {
@@ -118,5 +119,6 @@ export function loadLinux(ram: Uint8Array, { kernel, initrd = new Uint8Array(0),
         pat: quads(0x0007_0406_0007_0406n),
         mxcsr: words(0x1f80),
         fpuControl: words(0x37f),
+        model: words(Model.V3),
     };
 }

@@ -20,6 +20,8 @@ export interface Choices {
     address: Address;
     /** How often to add a prefix or bit that makes the instruction invalid. */
     mistakes: number;
+    /** Sets or clears VEX.W or REX.W, which is otherwise random. */
+    isWide?: boolean | undefined;
 }
 
 export interface Assembled {
@@ -44,7 +46,7 @@ const NO_SIZE_PREFIX = /^(j|call|ret|loop|bswap|f|rd[fg]s|wr[fg]s|movsxd)/;
 export function assemble(
     random: Random,
     { mnemonic, encoding }: Definition,
-    { long, registers, address, mistakes }: Choices,
+    { long, registers, address, mistakes, ...chosen }: Choices,
 ): Assembled {
     const { vex, prefix, map, opcode, registerInOpcode, modrm, traits } = encoding;
     const isMistaken = (): boolean => random.chance(mistakes);
@@ -53,9 +55,12 @@ export function assemble(
     const rm = modrm?.rm ?? random.pick(registers);
     const takesSize = (prefix === undefined && !NO_SIZE_PREFIX.test(mnemonic)) || /cnt$|crc32/.test(mnemonic);
     const isShort = takesSize && random.chance(0.25);
-    const isWide = traits.has("w0") ? isMistaken() : long && random.chance(0.4);
+    // AMD's CPUs and Intel's disagree on a missing VEX.W, and on these two with it in 32-bit code
+    const mayBeWide = long || (vex && !/^vp(ins|ext)rd/.test(mnemonic));
+    const isWide =
+        chosen.isWide ?? (traits.has("w0") ? isMistaken() : traits.has("w1") || (mayBeWide && random.chance(0.4)));
     const isSized = isShort || (prefix === 1 && !vex);
-    const size = traits.has("byte") ? 1 : isWide ? 8 : isSized ? 2 : traits.has("d64") && long ? 8 : 4;
+    const size = traits.has("byte") ? 1 : isWide && long ? 8 : isSized ? 2 : traits.has("d64") && long ? 8 : 4;
 
     const { base, index } = address;
     const extension = (number: number | string | undefined): number => (typeof number === "number" ? number >> 3 : 0);
@@ -73,8 +78,9 @@ export function assemble(
         bytes.push(random.pick(/cmps|scas/.test(mnemonic) ? [0xf2, 0xf3] : [0xf3]));
     if (vex) {
         const vvvv = traits.has("vvvv") || isMistaken() ? random.pick(registers) : 0;
-        // AVX2 would give the host a meaning for most other uses of VEX.L
-        const isLong = traits.has("l1") ? !isMistaken() : traits.has("ymm") && random.chance(0.5);
+        // a host with VAES and VPCLMULQDQ has these for 256 bits too
+        const isOnly128 = /^v(aes(enc|dec)|pclmul)/.test(mnemonic);
+        const isLong = traits.has("ymm") ? random.chance(0.5) : !isOnly128 && traits.has("l1") !== isMistaken();
         const tail = ((~vvvv & 15) << 3) | (Number(isLong) << 2) | prefix!;
         if (map === 1 && !isWide && (rxb & 3) === 0 && random.chance(0.7)) bytes.push(0xc5, ((~rxb & 4) << 5) | tail);
         else bytes.push(0xc4, ((~rxb & 7) << 5) | map, (Number(isWide) << 7) | tail);

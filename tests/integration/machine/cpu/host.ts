@@ -16,7 +16,12 @@ export interface HostCpu {
 export function buildHostCpu(): HostCpu | undefined {
     if (process.platform !== "linux" || process.arch !== "x64") return undefined;
     const features = /^flags\s*:(.*)/m.exec(readFileSync("/proc/cpuinfo", "utf8"))![1]!.split(" ");
-    if (!["avx", "movbe", "abm", "bmi1"].every(feature => features.includes(feature))) return undefined;
+    if (
+        !["avx2", "movbe", "abm", "bmi1", "bmi2", "fma", "f16c", "aes", "pclmulqdq"].every(feature =>
+            features.includes(feature),
+        )
+    )
+        return undefined;
     const folder = mkdtempSync(join(tmpdir(), "drydock-cpu-"));
     const program = join(folder, "host");
     execFileSync("gcc", ["-O1", "-Wall", "-Werror", "-o", program, join(import.meta.dirname, "host.c")]);

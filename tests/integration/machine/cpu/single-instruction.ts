@@ -23,6 +23,7 @@ export function runsOnHost({ mnemonic, encoding: { map, opcode, traits } }: Defi
 }
 
 const isX87 = ({ encoding: { map, opcode } }: Definition): boolean => map === 0 && opcode >= 0xd8 && opcode <= 0xdf;
+const isFused = ({ mnemonic }: Definition): boolean => /^vfn?m/.test(mnemonic);
 const TRANSCENDENTAL = /^(f2xm1|fyl2x|fpatan|fsin|fcos|fptan)/;
 
 function contentFor(random: Random, definition: Definition): Content {
@@ -32,6 +33,8 @@ function contentFor(random: Random, definition: Definition): Content {
         return encoding.opcode === 0xdb ? "extended" : encoding.opcode & 4 ? "double" : "single";
     }
     if (/cmp[ei]str|^cmps$|scas/.test(mnemonic)) return "text";
+    // VEX.W chooses between them
+    if (isFused(definition)) return random.pick(["single", "double"]);
     const type = /cvtt?(\w\w)2/.exec(mnemonic)?.[1] ?? (/^v?p/.test(mnemonic) ? "" : mnemonic.slice(-2));
     if (/^[ps][sd]$/.test(type) && random.chance(0.95)) return type[1] === "s" ? "single" : "double";
     return "integers";
@@ -76,12 +79,27 @@ export function instructionCase(random: Random, definition: Definition, long: bo
     const target = randomPlace(random) & (mnemonic.startsWith("sha") ? -16 : -1);
     const takesMask = /^x(save|rstor)/.test(mnemonic);
     const address = randomAddress(random, takesMask ? [3, 5, 6] : registers, long);
-    const assembled = assemble(random, definition, { long, registers, address, mistakes: 0.02 });
+    const isGather = definition.encoding.traits.has("vsib");
+    if (isGather && address.base !== "rip") address.index = random.pick(registers);
+    const isWide = isFused(definition) ? content === "double" : undefined;
+    const assembled = assemble(random, definition, { long, registers, address, mistakes: 0.02, isWide });
     const { bytes } = assembled;
     if (/^bt/.test(mnemonic) && assembled.isMemory)
         gprs[assembled.reg] = BigInt.asUintN(long ? 64 : 32, BigInt(random.below(600) - 300));
     if (takesMask) [gprs[0], gprs[2]] = [BigInt(random.below(8)), 0n];
-    if (assembled.isMemory) aim(address, assembled, gprs, target, ARENA + start + bytes.length, long);
+    if (/^(bextr|bzhi)$/.test(mnemonic))
+        for (const register of registers.filter(number => number !== 4 && random.chance(0.5)))
+            gprs[register] = (gprs[register]! & ~0xffffn) | BigInt((random.below(70) << 8) | random.below(70));
+    if (isGather && address.index !== undefined) writeIndexes(random, xsave, address.index, definition);
+    if (assembled.isMemory)
+        aim(
+            isGather ? { ...address, index: undefined } : address,
+            assembled,
+            gprs,
+            target,
+            ARENA + start + bytes.length,
+            long,
+        );
     if (definition.encoding.immediate === 5)
         bytes.splice(assembled.immediateAt, 8, ...littleEndian(BigInt(target), long ? 8 : 4));
 
@@ -120,6 +138,14 @@ function randomAddress(random: Random, registers: number[], long: boolean): Addr
         shortAddress: long && random.chance(0.1),
         gs: long && random.chance(0.1),
     };
+}
+
+/** Small ones of either sign, in the lanes of a gather's index register. */
+function writeIndexes(random: Random, xsave: Buffer, register: number, { encoding }: Definition): void {
+    const width = encoding.opcode & 1 ? 8 : 4;
+    for (const half of [XSAVE.xmm, XSAVE.avx])
+        for (let offset = 0; offset < 16; offset += width)
+            xsave.set(littleEndian(BigInt(random.below(32) - 16), width), half + 16 * register + offset);
 }
 
 /** Sets the base register or the displacement, so that the address is `target`. */
@@ -180,7 +206,7 @@ function adjustOperands(random: Random, test: Omit<InstructionCase, "memory">, d
     }
     // an instruction that computes in several steps stops at the first unmasked exception, with fewer flags than a host
     if (
-        /^(v?(add|sub|mul|div|sqrt|cvt\w+|u?comi)s[sdi]|(add|sub|mul|div|sqrt)p[sd])$/.test(mnemonic) &&
+        /^(v?(add|sub|mul|div|sqrt|cvt\w+|u?comi)s[sdi]|(add|sub|mul|div|sqrt)p[sd]|vfn?m\w+ss)$/.test(mnemonic) &&
         random.chance(0.1)
     )
         xsave.writeUInt32LE(0x1f80 & ~random.pick([0x80, 0x100, 0x200, 0x400, 0x800, 0x1000]), XSAVE.mxcsr);
@@ -196,6 +222,8 @@ const UNDEFINED_FLAGS: [RegExp, number][] = [
     [/^bt[src]?$/, OF | SF | AF | PF],
     [/^bs[fr]$/, STATUS & ~ZF],
     [/^[tl]zcnt$/, OF | SF | AF | PF],
+    [/^(andn|bls(i|r|msk)|bzhi)$/, AF | PF],
+    [/^bextr$/, SF | AF | PF],
     [/^da[as]$/, OF],
     [/^aa[as]$/, OF | SF | ZF | PF],
     [/^aa[md]$/, OF | AF | CF],
@@ -277,7 +305,8 @@ export function definedParts(
     if (/save$|stenv/.test(mnemonic)) ignoreHostDetails(test, pair);
     // a host that works in steps may have done some when one faults
     if (host.vector === 14) {
-        if (/^(enter|pusha|f[nx]save|xsave|fnstenv|v?maskmov)/.test(mnemonic)) ignore(/^\[|faultPage/);
+        if (/^(enter|pusha|f[nx]save|xsave|fnstenv|v?p?maskmov)/.test(mnemonic)) ignore(/^\[|faultPage/);
+        if (/gather/.test(mnemonic)) ignore(/^(xmm|upper)/);
         if (/^(popa|f?x?rstor|fldenv)/.test(mnemonic)) ignore(/^(?!vector|rip|\[)/);
         if (mnemonic === "maskmovdqu" && test.definition.encoding.traits.has("mmx")) ignore(/^(fpu|st)/);
         if (/^(cmps|scas)$/.test(mnemonic)) ignoreBits("rflags", STATUS);

@@ -56,7 +56,10 @@ const REX_W = 0x48;
 const CONDITION_FLAGS = [OF, CF, ZF, CF | ZF, SF, PF, SF | OF, ZF | SF | OF];
 
 const DEFINED_FLAGS: [RegExp, number][] = [
-    [/^(ad[cd]|sub|sbb|and|x?or|cmp|test|neg|i?mul|xadd|cmpxchg|popcnt|[tl]zcnt|bs[fr]|v?(ucomisd|ptest))$/, STATUS],
+    [
+        /^(ad[cd]|sub|sbb|and|x?or|cmp|test|neg|i?mul|xadd|cmpxchg|popcnt|[tl]zcnt|bs[fr]|andn|bls\w+|bextr|bzhi|v?(ucomisd|ptest))$/,
+        STATUS,
+    ],
     [/^(inc|dec)$/, STATUS & ~CF],
     [/^(bt[src]?|clc|stc|cmc)$/, CF],
     [/^sahf$/, STATUS & ~OF],
@@ -187,11 +190,15 @@ function fault(random: Random, long: boolean): Code {
 }
 
 const GENERATORS: Record<Step["kind"], (random: Random, long: boolean) => Code> = {
-    plain: oneOf(/^(mov|mov[sz]x|movbe|lea|xchg|not|cwde|cdq|crc32)$/),
-    arithmetic: oneOf(/^(add|sub|and|x?or|cmp|test|neg|i?mul|xadd|cmpxchg|popcnt|[tl]zcnt|bs[fr])$/),
+    plain: oneOf(/^(mov|mov[sz]x|movbe|lea|xchg|not|cwde|cdq|crc32|(sh[lr]|sar|ror|mul)x|pdep|pext)$/),
+    arithmetic: oneOf(
+        /^(add|sub|and|x?or|cmp|test|neg|i?mul|xadd|cmpxchg|popcnt|[tl]zcnt|bs[fr]|andn|bls\w+|bextr|bzhi)$/,
+    ),
     partial: oneOf(/^(inc|dec|ro[lr]|rc[lr]|sh[lr]d?|sar|bt[src]?|adc|sbb|clc|stc|cmc|[ls]ahf)$/),
     conditional: oneOf(/^(cmov|set)/),
-    vector: oneOf(/^(v?movdqu|v?movd|vpaddd|vpxor|vptest|pmovmskb|v?(add|mul|ucomi|cvtsi2)sd|cvttsd2si|vmaskmovps)$/),
+    vector: oneOf(
+        /^(v?movdqu|v?movd|vpaddd|vpxor|vptest|pmovmskb|v?(add|mul|ucomi|cvtsi2)sd|cvttsd2si|vmaskmovps|vpbroadcastb|vpermq|vfmadd231[ps]s|vaesenc|vpclmulqdq)$/,
+    ),
     string,
     stack,
     branch,

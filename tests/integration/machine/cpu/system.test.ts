@@ -2,6 +2,7 @@
 /** What only a kernel sees, as Intel's and AMD's manuals describe it. */
 import { describe, expect, test } from "vitest";
 import { Mode } from "../../../../src/machine/cpu/state";
+import { Model } from "../../../../src/machine/cpu/system/cpuid";
 import { ARENA, DATA } from "./case";
 import {
     assembly,
@@ -348,11 +349,11 @@ describe("user mode", () => {
 
 describe("an instruction that the CPU lacks", () => {
     test.each([
-        ["aesenc xmm0, xmm1", "660f38dc"],
-        ["andn eax, ebx, ecx", "c4e260f2"],
+        ["adcx eax, ebx", "660f38f6"],
         ["vpaddd zmm0, zmm1, zmm2", "62"],
-        ["vpaddd ymm0, ymm1, ymm2", "c5f5fe"],
-        ["vpbroadcastd ymm0, xmm1", "c4e27d58"],
+        ["kmovw k1, eax", "c5f892"],
+        ["vaesenc ymm0, ymm1, ymm2", "c4e275dc"],
+        ["vpclmulqdq ymm0, ymm1, ymm2, 0", "c4e37544"],
     ])("%s raises #UD, and is reported", (instruction, bytes) => {
         const end = inUser(`nop; here: ${instruction}`);
         expect(end).toMatchObject({ vector: VECTOR.ud, at: "here", unknown: [expect.stringMatching(`^${bytes}`)] });
@@ -376,6 +377,16 @@ test("an unmasked x87 exception is raised by the next instruction that waits", (
         "mov word ptr [DATA], 0x37b; fldcw [DATA]; fld1; fdiv dword ptr [DATA + 8]; fnstsw ax; here: fwait",
     );
     expect(end).toMatchObject({ vector: VECTOR.mf, at: "here", rax: 0xb884n });
+});
+
+test.each([
+    ["a guest that boots now finds", { model: wordsOf(Model.V3) }, true],
+    ["a guest from release 1.2.0, whose state has no model, does not find", {}, false],
+])("%s x86-64-v3, AES and PCLMULQDQ in CPUID", (_, state, finds) => {
+    const { rbx, rsi } = inUser("inc eax; cpuid; mov esi, ecx; mov eax, 7; xor ecx, ecx; cpuid", { state });
+    // PCLMULQDQ, FMA, AES and F16C; then BMI1, AVX2 and BMI2
+    const bits = [...[1n, 12n, 25n, 29n].map(bit => rsi >> bit), ...[3n, 5n, 8n].map(bit => rbx >> bit)];
+    expect(bits.map(bit => (bit & 1n) === 1n)).toEqual(Array(7).fill(finds));
 });
 
 test("CPUID and XGETBV offer x86-64-v2 and AVX", () => {

@@ -5,15 +5,13 @@ const describeHex = (text: string): string => describeInstruction(Buffer.from(te
 
 test.each([
     ["vaddps zmm", "62 F1 7C 48 58", "AVX-512"],
-    ["vpbroadcastd", "C4 E2 7D 58 C0", "AVX2"],
-    ["vpaddd ymm", "C5 FD FE", "AVX2"],
-    ["shlx", "C4 E2 79 F7", "BMI"],
-    ["rorx", "C4 E3 7B F0", "BMI"],
-    ["vfmadd132ps", "C4 E2 79 98", "FMA"],
-    ["vcvtph2ps", "C4 E2 79 13", "F16C"],
-    ["aesenc", "66 0F 38 DC", "AES"],
-    ["vaesenc", "C4 E2 79 DC", "AES"],
-    ["pclmulqdq", "66 0F 3A 44", "PCLMULQDQ"],
+    ["kmovw", "C5 F8 92", "AVX-512"],
+    ["kshiftlw", "C4 E3 F9 32", "AVX-512"],
+    ["vpdpbusd", "C4 E2 79 50", "AVX-VNNI"],
+    ["vaesenc ymm", "C4 E2 7D DC C1", "VAES"],
+    ["vpclmulqdq ymm", "C4 E3 7D 44 C1 00", "VPCLMULQDQ"],
+    ["vfmaddps", "C4 E3 79 68", "FMA4"],
+    ["gf2p8mulb", "66 0F 38 CF", "GFNI"],
     ["adcx with REX", "66 48 0F 38 F6", "ADX"],
 ])("%s is named with its extension", (_, bytes, extension) => {
     expect(describeHex(bytes)).toBe(`${bytes} (${extension})`);

@@ -6,8 +6,19 @@ import { define, type Definition, type Instruction, type Semantics } from "../..
 import { and, extract, f32x4, f64x2, i32x4, i64x2, shuffle, splat, type FloatLanes } from "../../wasm/simd";
 import { pin } from "../../wasm/statements";
 import type { Value } from "../../wasm/value";
-import { isNormalResult, isNumber, scalarSource, setScalar } from "./float-arithmetic";
-import { defineMmx, enterMmx, mapping, mm, setMm, setRegister, source, withVex } from "./operands";
+import { isNormalResult, isNumber, setScalar } from "./float-arithmetic";
+import {
+    defineMmx,
+    enterMmx,
+    mapping,
+    mm,
+    scalarSource,
+    setMm,
+    setRegister,
+    source,
+    spread,
+    withVex,
+} from "./operands";
 import { waitForFpu } from "../x87/stack";
 
 /** The operand is the emitter's second. `bytes`: of the integer. One of 8 bytes is converted in the first lane only. */
@@ -73,8 +84,8 @@ const demote = floatEmitter({
     to: 4,
     native: (_, b) => f32x4.convert(b),
     isOrdinary(_, b, result) {
-        const spread = pin(shuffle(4, result, result, index => index >> 1));
-        return isNormalResult(f32x4, spread, isZero(f64x2, b));
+        const doubled = pin(shuffle(4, result, result, index => index >> 1));
+        return isNormalResult(f32x4, doubled, isZero(f64x2, b));
     },
     isExact: (_, b, result) => f64x2.eq(f64x2.convert(result), b),
     exact: changeWidth(f64x2, f32x4),
@@ -85,31 +96,26 @@ function convert(x: Instruction, emitter: FloatEmitter, operand: Value, count?: 
     return emitter(x, value, value, count);
 }
 
-/** One part of eight bytes, in both. */
-function twice(operand: Value, part = 0): Value {
-    const value = pin(operand);
-    return shuffle(8, value, value, () => part);
-}
-
 const sameWidth = (emitter: FloatEmitter): Semantics => mapping((b, x) => convert(x, emitter, b));
 
-const widening =
+export const widening =
     (emitter: FloatEmitter): Semantics =>
-    x => {
-        const parts = x.has(Form.Ymm) ? [0, 1] : [0];
-        const value = pin(source(x, 8 * parts.length)[0]!);
+    x =>
         setRegister(
             x,
-            parts.map(part => convert(x, emitter, twice(value, part))),
+            spread(x, 8).map(half => convert(x, emitter, half)),
         );
-    };
+
+/** Converts one or two halves into one. */
+export function narrow(x: Instruction, emitter: FloatEmitter, halves: Value[]): Value {
+    const [low, high] = halves.map(half => convert(x, emitter, half));
+    return high ? shuffle(8, low!, high, index => 2 * index) : low!;
+}
 
 const narrowing =
     (emitter: FloatEmitter): Semantics =>
-    x => {
-        const [low, high] = source(x).map(half => convert(x, emitter, half));
-        setRegister(x, [high ? shuffle(8, low!, high, index => 2 * index) : low!]);
-    };
+    x =>
+        setRegister(x, [narrow(x, emitter, source(x))]);
 
 /** For singles, then doubles; and in each for 4 bytes, then 8. */
 const table = (make: (lanes: FloatLanes, bytes: number) => FloatEmitter) => {
@@ -142,10 +148,7 @@ function mmxForms(suffix: string, prefix: string, lanes: FloatLanes): Definition
     const toMm =
         (emitters: typeof rounding): Semantics =>
         x =>
-            setMm(
-                x.fields.reg,
-                convert(x, emitters(lanes), lanes === f32x4 ? twice(source(x, 8)[0]!) : source(x)[0]!, 2),
-            );
+            setMm(x.fields.reg, convert(x, emitters(lanes), lanes === f32x4 ? spread(x, 8)[0]! : source(x)[0]!, 2));
     return [
         // only an operand in a register makes this an MMX instruction
         define(`cvtpi2${suffix}`, `${prefix} 0F 2A /r`, x => {

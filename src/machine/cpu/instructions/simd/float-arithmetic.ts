@@ -1,11 +1,10 @@
 /** Packed and scalar floating-point arithmetic and comparisons. */
-import { Form } from "../../decoder/record";
+import { isExactProduct } from "../../float/error-free";
 import { ORDER_FLAGS } from "../../float/extended";
 import * as soft from "../../float/softfloat";
 import {
     floatEmitter,
     formatOf,
-    isExactProduct,
     isZero,
     smallestNormal,
     type FloatEmitter,
@@ -30,7 +29,7 @@ import {
 import { pin } from "../../wasm/statements";
 import type { Value } from "../../wasm/value";
 import { evenLanes, oddLanes } from "./integer-arithmetic";
-import { combining, first, firstNumber, isVex, mapping, setRegister, withVex, xmm } from "./operands";
+import { combining, firstNumber, isVex, mapping, scalarSource, setRegister, withVex, xmm } from "./operands";
 
 /** The emitter for either width. */
 type ByWidth = (lanes: FloatLanes) => FloatEmitter;
@@ -152,13 +151,9 @@ const COMPARISONS = Array.from({ length: 32 }, (_, number) => {
 const compare: ByWidth = lanes => (x, a, b, count) =>
     COMPARISONS[x.selector % (isVex(x) ? 32 : 8)]!(lanes)(x, a, b, count);
 
-/** In every lane. */
-export const scalarSource = (x: Instruction, width: number): Value =>
-    splat(width, x.has(Form.Memory) ? x.rm("read", width) : xmm(x.fields.rm, width));
-
-/** The other lanes come from the first source. */
-export const setScalar = (x: Instruction, width: number, result: Value): void =>
-    setRegister(x, [shuffle(width, first(x, 16)[0]!, result, index => (index === 0 ? 16 / width : index))]);
+/** The other lanes come from the register `rest`. */
+export const setScalar = (x: Instruction, width: number, result: Value, rest = firstNumber(x)): void =>
+    setRegister(x, [shuffle(width, xmm(rest), result, index => (index === 0 ? 16 / width : index))]);
 
 const compareToFlags =
     (operation: ByWidth, lanes: FloatLanes): Semantics =>

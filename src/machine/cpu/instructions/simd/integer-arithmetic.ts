@@ -23,7 +23,19 @@ import {
 } from "../../wasm/simd";
 import { pin } from "../../wasm/statements";
 import { I32, minimum, select, type Value } from "../../wasm/value";
-import { combining, isVex, mapping, register, setRegister, source, withVex, type Combine } from "./operands";
+import {
+    combining,
+    mapping,
+    register,
+    setRegister,
+    shifting,
+    source,
+    first,
+    vectorSize,
+    widthByW,
+    withVex,
+    type Combine,
+} from "./operands";
 import { joined } from "./shuffles";
 
 export const evenLanes = (width: number, a: Value, b: Value): Value => shuffle(width, a, b, index => 2 * index);
@@ -68,7 +80,8 @@ function sumOfDifferences(a: Value, b: Value): Value {
     return i64x2.shr(i32x4.add(sums, i64x2.shl(sums, 32)), 32);
 }
 
-function slidingDifferences(a: Value, b: Value, { selector }: Instruction): Value {
+function slidingDifferences(a: Value, b: Value, x: Instruction, half: number): Value {
+    const selector = x.selector >> (3 * half);
     const terms = [0, 1, 2, 3].map(byte => {
         const window = pin(shuffle(1, a, a, index => ((selector & 4) + byte + index) % 16));
         const reference = pin(shuffle(1, b, b, () => 4 * (selector & 3) + byte));
@@ -190,20 +203,34 @@ function shift(width: number, direction: Direction, a: Value, operand: Value): V
 }
 
 const shiftForms = ([mnemonic, width, direction, byOperand, byImmediate]: (typeof SHIFTS)[number]): Definition[] => [
-    ...withVex(
-        mnemonic,
-        `66 0F ${byOperand} /r +mmx`,
-        "vvvv",
-        combining((a, b) => shift(width, direction, a, extract(8, b, 0))),
-    ),
-    ...withVex(mnemonic, `66 0F ${byImmediate} ib reg +mmx`, "vvvv", x =>
+    ...withVex(mnemonic, `66 0F ${byOperand} /r +mmx`, "vvvv ymm", x => {
+        const count = pin(extract(8, source(x, Math.min(vectorSize(x), 16))[0]!, 0));
         setRegister(
             x,
-            [shift(width, direction, source(x)[0]!, x.immediate(1))],
-            isVex(x) ? x.fields.vvvv : x.fields.rm,
-        ),
+            first(x).map(a => shift(width, direction, a, count)),
+        );
+    }),
+    ...withVex(
+        mnemonic,
+        `66 0F ${byImmediate} ib reg +mmx`,
+        "vvvv ymm",
+        shifting((a, x) => shift(width, direction, a, x.immediate(1))),
     ),
 ];
+
+/** WebAssembly shifts all lanes alike, so each is shifted as a scalar. */
+const shiftEachLane = (direction: Direction): Semantics =>
+    combining((a, b, x) => {
+        const width = widthByW(x);
+        const top = 8 * width - 1;
+        let result = a;
+        for (let index = 0; index < 16 / width; index++) {
+            const [lane, count] = [extract(width, a, index), pin(extract(width, b, index))];
+            const beyond = direction === "sar" ? lane.sar(top) : 0;
+            result = replace(width, result, index, select(count.above(top), beyond, lane[direction](count)));
+        }
+        return result;
+    });
 
 /** `isSet`: whether any of the bits that count is. */
 const test =
@@ -221,21 +248,24 @@ const test =
 
 export const integerArithmetic: Definition[] = [
     ...WITH_MMX.flatMap(([mnemonic, opcode, combine]) =>
-        withVex(mnemonic, `66 0F ${opcode} /r +mmx`, "vvvv", combining(combine)),
+        withVex(mnemonic, `66 0F ${opcode} /r +mmx`, "vvvv ymm", combining(combine)),
     ),
     ...SSE4.flatMap(([mnemonic, opcode, combine]) =>
-        withVex(mnemonic, `66 0F 38 ${opcode} /r`, "vvvv", combining(combine)),
+        withVex(mnemonic, `66 0F 38 ${opcode} /r`, "vvvv ymm", combining(combine)),
     ),
     ...LOGIC.flatMap(([stem, opcode, combine]) => [
         ...withVex(`${stem}ps`, `NP 0F ${opcode} /r`, "vvvv ymm", combining(combine)),
         ...withVex(`${stem}pd`, `66 0F ${opcode} /r`, "vvvv ymm", combining(combine)),
     ]),
     ...SHIFTS.flatMap(shiftForms),
-    ...withVex("pabsb", "66 0F 38 1C /r +mmx", "", mapping(i8x16.abs)),
-    ...withVex("pabsw", "66 0F 38 1D /r +mmx", "", mapping(i16x8.abs)),
-    ...withVex("pabsd", "66 0F 38 1E /r +mmx", "", mapping(i32x4.abs)),
+    define("vpsrlvd", "VEX 66 0F 38 45 /r vvvv ymm", shiftEachLane("shr")),
+    define("vpsravd", "VEX 66 0F 38 46 /r vvvv ymm w0", shiftEachLane("sar")),
+    define("vpsllvd", "VEX 66 0F 38 47 /r vvvv ymm", shiftEachLane("shl")),
+    ...withVex("pabsb", "66 0F 38 1C /r +mmx", "ymm", mapping(i8x16.abs)),
+    ...withVex("pabsw", "66 0F 38 1D /r +mmx", "ymm", mapping(i16x8.abs)),
+    ...withVex("pabsd", "66 0F 38 1E /r +mmx", "ymm", mapping(i32x4.abs)),
     ...withVex("phminposuw", "66 0F 38 41 /r", "", mapping(lowestWord)),
-    ...withVex("mpsadbw", "66 0F 3A 42 /r ib selector", "vvvv", combining(slidingDifferences)),
+    ...withVex("mpsadbw", "66 0F 3A 42 /r ib selector", "vvvv ymm", combining(slidingDifferences)),
     ...withVex("ptest", "66 0F 38 17 /r", "ymm", test(anyBit)),
     define("vtestps", "VEX 66 0F 38 0E /r ymm w0", test(i32x4.signs)),
     define("vtestpd", "VEX 66 0F 38 0F /r ymm w0", test(i64x2.signs)),

@@ -3,22 +3,26 @@ import { Form } from "../../decoder/record";
 import { define, type Definition, type Instruction, type Semantics } from "../../instruction";
 import { commitWrite } from "../../memory/access";
 import { Gpr } from "../../state";
-import { blend, extract, i8x16, integers, replace, shuffle, splat, widen, ZEROS } from "../../wasm/simd";
+import { blend, extract, i8x16, integers, replace, shuffle, widen, ZEROS } from "../../wasm/simd";
 import { pin, variable, when } from "../../wasm/statements";
 import { i32, type Value } from "../../wasm/value";
 import {
     defineMmx,
     first,
     firstNumber,
+    isSelected,
     mm,
     part,
     register,
+    scalarSource,
     setMm,
     setRegister,
     setRm,
     setXmm,
     source,
+    spread,
     vectorSize,
+    widthByW,
     withVex,
     xmm,
     type Alignment,
@@ -126,20 +130,23 @@ const EXTENSIONS = [
 const extensionForms = (signed: boolean): Definition[] =>
     EXTENSIONS.flatMap(([from, to], index) => {
         const mnemonic = `pmov${signed ? "s" : "z"}x${WIDTH_LETTERS[from]}${WIDTH_LETTERS[to]}`;
-        return withVex(mnemonic, `66 0F 38 ${signed ? 2 : 3}${index} /r`, "", x => {
-            let value = source(x, (16 * from) / to)[0]!;
+        return withVex(mnemonic, `66 0F 38 ${signed ? 2 : 3}${index} /r`, "ymm", x => {
+            let halves = spread(x, (16 * from) / to);
             for (let width = 2 * from; width <= to; width *= 2)
-                value = integers(width)[signed ? "lowSigned" : "lowUnsigned"](value);
-            setRegister(x, [value]);
+                halves = halves.map(integers(width)[signed ? "lowSigned" : "lowUnsigned"]);
+            setRegister(x, halves);
         });
     });
 
 const broadcast =
     (width: number): Semantics =>
     x => {
-        const value = pin(width === 16 ? x.rm("read", 16) : splat(width, x.rm("read", width)));
+        const value = pin(width === 16 ? x.rm("read", 16) : scalarSource(x, width));
         setRegister(x, x.has(Form.Ymm) ? [value, value] : [value]);
     };
+
+const insertHalf: Semantics = x => setRegister(x, first(x).with(x.selector & 1, source(x, 16)[0]!));
+const extractHalf: Semantics = x => setRm(x, [xmm(x.fields.reg, 16, 16 * (x.selector & 1))], 16);
 
 function storeMaskedBytes(x: Instruction): void {
     const size = vectorSize(x);
@@ -152,7 +159,7 @@ function storeMaskedBytes(x: Instruction): void {
 function forSelectedLanes(x: Instruction, width: number, action: (address: Value, offset: number) => void): void {
     const start = pin(x.address());
     for (let offset = 0; offset < vectorSize(x); offset += width)
-        when(xmm(x.fields.vvvv, 1, offset + width - 1).and(0x80), () => action(start.add(offset), offset));
+        when(isSelected(x, width, offset), () => action(start.add(offset), offset));
 }
 
 const loadMasked =
@@ -177,9 +184,10 @@ const storeMasked =
     };
 
 function zeroRegisters(x: Instruction): void {
+    const zeros = pin(ZEROS);
     for (let number = 0; number < 2 * x.wordSize; number++) {
-        if (x.has(Form.Ymm)) xmm(i32(number)).set(ZEROS);
-        xmm(i32(number), 16, 16).set(ZEROS);
+        if (x.has(Form.Ymm)) xmm(i32(number)).set(zeros);
+        xmm(i32(number), 16, 16).set(zeros);
     }
 }
 
@@ -188,7 +196,7 @@ export const moves: Definition[] = [
         ...(loads ? withVex(mnemonic, loads, "ymm", load(alignment)) : []),
         ...(stores ? withVex(mnemonic, stores, "ymm", store(alignment)) : []),
     ]),
-    ...withVex("movntdqa", "66 0F 38 2A /r mem", "", load("aligned")),
+    ...withVex("movntdqa", "66 0F 38 2A /r mem", "ymm", load("aligned")),
     ...scalarForms("movss", "F3", 4),
     ...scalarForms("movsd", "F2", 8),
     ...halfForms("movlps", "NP", ["12", "13"], 0),
@@ -219,7 +227,7 @@ export const moves: Definition[] = [
     ),
     ...withVex("movmskps", "NP 0F 50 /r reg", "ymm", signs(4)),
     ...withVex("movmskpd", "66 0F 50 /r reg", "ymm", signs(8)),
-    ...withVex("pmovmskb", "66 0F D7 /r reg +mmx", "", signs(1)),
+    ...withVex("pmovmskb", "66 0F D7 /r reg +mmx", "ymm", signs(1)),
     ...extensionForms(true),
     ...extensionForms(false),
 
@@ -228,14 +236,19 @@ export const moves: Definition[] = [
     define("vmaskmovpd", "VEX 66 0F 38 2D /r mem vvvv ymm w0", loadMasked(8)),
     define("vmaskmovps", "VEX 66 0F 38 2E /r mem vvvv ymm w0", storeMasked(4)),
     define("vmaskmovpd", "VEX 66 0F 38 2F /r mem vvvv ymm w0", storeMasked(8)),
-    define("vbroadcastss", "VEX 66 0F 38 18 /r mem ymm w0", broadcast(4)),
-    define("vbroadcastsd", "VEX 66 0F 38 19 /r mem l1 w0", broadcast(8)),
+    define("vpmaskmovd", "VEX 66 0F 38 8C /r mem vvvv ymm", x => loadMasked(widthByW(x))(x)),
+    define("vpmaskmovd", "VEX 66 0F 38 8E /r mem vvvv ymm", x => storeMasked(widthByW(x))(x)),
+    define("vbroadcastss", "VEX 66 0F 38 18 /r ymm w0", broadcast(4)),
+    define("vbroadcastsd", "VEX 66 0F 38 19 /r l1 w0", broadcast(8)),
+    define("vpbroadcastb", "VEX 66 0F 38 78 /r ymm w0", broadcast(1)),
+    define("vpbroadcastw", "VEX 66 0F 38 79 /r ymm w0", broadcast(2)),
+    define("vpbroadcastd", "VEX 66 0F 38 58 /r ymm w0", broadcast(4)),
+    define("vpbroadcastq", "VEX 66 0F 38 59 /r ymm w0", broadcast(8)),
     define("vbroadcastf128", "VEX 66 0F 38 1A /r mem l1 w0", broadcast(16)),
-    define("vinsertf128", "VEX 66 0F 3A 18 /r ib selector vvvv l1 w0", x =>
-        setRegister(x, first(x).with(x.selector & 1, source(x, 16)[0]!)),
-    ),
-    define("vextractf128", "VEX 66 0F 3A 19 /r ib selector l1 w0", x =>
-        setRm(x, [xmm(x.fields.reg, 16, 16 * (x.selector & 1))], 16),
-    ),
+    define("vbroadcasti128", "VEX 66 0F 38 5A /r mem l1 w0", broadcast(16)),
+    define("vinsertf128", "VEX 66 0F 3A 18 /r ib selector vvvv l1 w0", insertHalf),
+    define("vinserti128", "VEX 66 0F 3A 38 /r ib selector vvvv l1 w0", insertHalf),
+    define("vextractf128", "VEX 66 0F 3A 19 /r ib selector l1 w0", extractHalf),
+    define("vextracti128", "VEX 66 0F 3A 39 /r ib selector l1 w0", extractHalf),
     define("vzeroupper", "VEX NP 0F 77 ymm", zeroRegisters),
 ];

@@ -5,7 +5,7 @@
 import { Form } from "../../decoder/record";
 import { define, type Definition, type Instruction, type Semantics } from "../../instruction";
 import { fpu, YMMS } from "../../state";
-import { extract, widen, ZEROS } from "../../wasm/simd";
+import { extract, shuffle, splat, widen, ZEROS } from "../../wasm/simd";
 import { cell, pin, type Cell } from "../../wasm/statements";
 import { i32, type Value } from "../../wasm/value";
 import { waitForFpu } from "../x87/stack";
@@ -48,6 +48,21 @@ export function source(x: Instruction, size = vectorSize(x), alignment: Alignmen
     const bytes = memoryOperand(x, size, alignment, "read");
     return halvesAt((count, offset) => cell(count, bytes, offset), size);
 }
+
+/** In every lane. */
+export const scalarSource = (x: Instruction, width: number): Value =>
+    splat(width, x.has(Form.Memory) ? x.rm("read", width) : xmm(x.fields.rm, width));
+
+/** For an instruction that widens its lanes: `bytes` of ModRM.rm for each half of the result, repeated to fill it. */
+export function spread(x: Instruction, bytes: number): Value[] {
+    const halves = x.has(Form.Ymm) ? [0, 1] : [0];
+    const value = pin(source(x, bytes * halves.length)[0]!);
+    return halves.map(half => shuffle(bytes, value, value, () => half));
+}
+
+/** Whether the mask in VEX.vvvv selects the lane at this offset. */
+export const isSelected = (x: Instruction, width: number, offset: number): Value =>
+    xmm(x.fields.vvvv, 1, offset + width - 1).and(0x80);
 
 /** Every MMX instruction makes the whole x87 stack valid. */
 export function enterMmx(): void {
@@ -121,6 +136,19 @@ export const mapping =
             x,
             source(x).map((a, half) => map(pin(a), x, half)),
         );
+
+/** For the shifts by an immediate, whose destination is VEX.vvvv, or else the source. */
+export const shifting =
+    (shift: (a: Value, x: Instruction) => Value): Semantics =>
+    x =>
+        setRegister(
+            x,
+            source(x).map(a => shift(a, x)),
+            isVex(x) ? x.fields.vvvv : x.fields.rm,
+        );
+
+/** The width of a lane, where VEX.W chooses it. Unlike an operand size, it does so in 32-bit code too. */
+export const widthByW = (x: Instruction): number => (x.has(Form.Wide) ? 8 : 4);
 
 /** XMM0, or with VEX the register in the immediate's upper bits. */
 export const maskNumber = (x: Instruction): Value =>

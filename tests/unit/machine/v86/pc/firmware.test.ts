@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Model } from "../../../../../src/machine/cpu/system/cpuid";
 import { loadLinux } from "../../../../../src/machine/v86/pc/firmware";
 import { ENTRY, fakeKernel } from "./fake-kernel";
 import { input, output, realPc, storeRax } from "./real-pc";
@@ -11,6 +12,7 @@ test("Linux finds its code, initrd, command line and memory map by the boot prot
     const state = loadLinux(ram, { kernel: fakeKernel([1, 2, 3]), initrd, commandLine: "root=/dev/sda rw quiet" });
     const register = (name: string, index = 0) => Number(Buffer.from(state[name]!).readBigUInt64LE(8 * index));
     expect(register("rip")).toBe(ENTRY);
+    expect(Buffer.from(state.model!).readUInt32LE()).toBe(Model.V3);
     expect([...ram.subarray(ENTRY, ENTRY + 3)]).toEqual([1, 2, 3]);
 
     const params = ram.subarray(register("gprs", 6));
