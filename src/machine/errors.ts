@@ -113,7 +113,7 @@ export const unknownInstruction = (instruction: string) =>
     new DrydockError(
         "vm.unknown-instruction",
         msg("A program ran an instruction that the VM's CPU does not have: {instruction}.", { instruction }),
-        msg('If it exited with "Illegal instruction", use a build of it for x86-64-v2 or for an older CPU.'),
+        msg('If it exited with "Illegal instruction", use a build of it for x86-64-v3 or for an older CPU.'),
     );
 
 const RELOAD = adviceFor({ page: msg("Check the connection and reload the page."), commandLine: BUILD_AGAIN });
