@@ -49,7 +49,11 @@ export async function startTestInternet(
     const backend = createServer(respond).listen(path("backend.sock"));
     async function close(): Promise<void> {
         backend.close().closeAllConnections();
-        await Promise.all(holders.map(holder => (holder.stdin!.end(), holder.exitCode ?? once(holder, "exit"))));
+        await Promise.all(
+            holders
+                .filter(({ exitCode }) => exitCode === null)
+                .map(holder => (holder.stdin!.end(), once(holder, "exit"))),
+        );
         rmSync(folder, { recursive: true, force: true });
     }
 

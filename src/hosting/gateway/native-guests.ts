@@ -5,6 +5,7 @@ import { createNodeInternet, type NodeInternetOptions } from "../../image/headle
 import { withDefaultIndexes } from "../../sandbox/internet/default-indexes/with-default-indexes";
 import type { FrozenCourse } from "../../sandbox/internet/frozen/files";
 import { memoryStorage } from "../../sandbox/internet/hub/storage/storage";
+import { GuestRelay } from "../../sandbox/relay/guest-relay";
 import { NativeMachine } from "../../machine/native/native-machine";
 import type { StartGuest } from "./hosted-guest";
 
@@ -28,7 +29,9 @@ export function nativeGuests({ buildPack, frozenFor }: NativeGuestOptions = {}):
         await machine.start(signal);
         try {
             const agent = await connectAgent(machine.connectInternet(), { signal });
-            agent.serve(network.traffic.watch(withDefaultIndexes(internet)));
+            const notices = new GuestRelay();
+            notices.attach(agent.connections);
+            agent.serve(network.traffic.watch(notices.watch(withDefaultIndexes(internet))));
             return machine;
         } catch (thrown) {
             await machine.stop();

@@ -90,7 +90,8 @@ export class ConnectionLog {
     }
 
     #tell(): void {
-        this.#telling ??= setTimeout(() => {
+        if (this.#telling !== undefined) return;
+        this.#telling = setTimeout(() => {
             this.#telling = undefined;
             let excess = this.#entries.length - this.#open.size - KEPT;
             this.#entries = this.#entries.filter(({ id }) => this.#open.has(id) || excess-- <= 0);
