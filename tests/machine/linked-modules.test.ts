@@ -2,27 +2,30 @@
 import { pathToFileURL } from "node:url";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { addModule } from "../../src/image/builder/linked/add-module";
+import type { RecordedPage } from "../../src/machine/cpu/linking/recorder";
 import type { ShippedModule } from "../../src/machine/image/image";
 import { imageVariants } from "./image-variants";
 import { linkInto, ship } from "./linking";
 import { startMachine, type StartedVm } from "./machine";
 
-const AWK = ["awk", 'BEGIN { for (n = 1; n <= 20000; n++) sum += sqrt(n * n) / 4; printf "%.2f", sum }'];
-const SUM = "50002500.00";
+const AWK = ["awk", 'BEGIN { for (n = 1; n <= 60000; n++) sum += sqrt(n * n) / 4; printf "%.2f", sum }'];
+const SUM = "450007500.00";
 
 const variant = imageVariants();
 let folder: string;
 let module: ShippedModule;
-/** The regions that the quick tier makes for the program. */
-let translated: number;
+/** What the quick tier has run without a module. */
+let recording: RecordedPage[];
 
-const start = (records = false) => startMachine({ image: { base: pathToFileURL(`${folder}/`).href }, records });
+const start = () => startMachine({ image: { base: pathToFileURL(`${folder}/`).href }, records: true });
 
-async function runAwk({ agent, machine }: StartedVm): Promise<number> {
-    const before = await machine.statistics();
+async function runAwk({ agent }: StartedVm): Promise<void> {
     expect((await agent.exec(AWK)).stdout).toBe(SUM);
-    return (await machine.statistics()).translations - before.translations;
 }
+
+/** The instructions that were counted in these pages. */
+const runsIn = (pages: RecordedPage[]) =>
+    pages.flatMap(({ runs }) => runs.filter((_, at) => at % 2 === 1)).reduce((sum, runs) => sum + runs, 0);
 
 async function startWith(modules: ShippedModule[]): Promise<StartedVm> {
     await ship(folder, modules);
@@ -35,16 +38,21 @@ const installedIn = async ({ machine }: StartedVm) => (await machine.statistics(
 
 beforeAll(async () => {
     folder = await variant(async manifest => ({ ...manifest, modules: [] }));
-    const vm = await start(true);
-    translated = await runAwk(vm);
-    module = await linkInto(folder, vm.machine, "busybox").finally(() => vm.stop());
+    const vm = await start();
+    await runAwk(vm);
+    recording = await vm.machine.takeRecording().finally(() => vm.stop());
+    module = await linkInto(folder, recording, "busybox");
 });
 
 test("a lesson's image loads its module, whose code then runs in place of the quick tier's", async () => {
     const vm = await startWith([module]);
     await vm.machine.loadModules(["docker.io/library/busybox:1.37"]);
     expect(await installedIn(vm)).toEqual(["busybox"]);
-    expect(await runAwk(vm)).toBeLessThan(0.75 * translated);
+    await runAwk(vm);
+    // Only in awk's hottest page, since the kernel and Docker do a varying amount of work beside it.
+    const hottest = recording.reduce((most, page) => (runsIn([page]) > runsIn([most]) ? page : most));
+    const again = (await vm.machine.takeRecording()).filter(({ name }) => name === hottest.name);
+    expect(runsIn(again)).toBeLessThan(0.1 * runsIn([hottest]));
 });
 
 test("a program loads its module while it runs", async () => {

@@ -3,12 +3,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { addModule } from "../../src/image/builder/linked/add-module";
 import { link, WHILE_RUNNING } from "../../src/machine/cpu/linking/link";
-import type { EmulatedMachine } from "../../src/machine/emulator/node/start";
+import type { RecordedPage } from "../../src/machine/cpu/linking/recorder";
 import type { ImageManifest, ShippedModule } from "../../src/machine/image/image";
 
-/** `machine` needs the option `records`. The module is for the image `name`. */
-export async function linkInto(folder: string, machine: EmulatedMachine, name: string): Promise<ShippedModule> {
-    const linked = link(await machine.takeRecording(), WHILE_RUNNING)!;
+/** The module is for the image `name`. */
+export async function linkInto(folder: string, recording: RecordedPage[], name: string): Promise<ShippedModule> {
+    const linked = link(recording, WHILE_RUNNING)!;
     return addModule(folder, linked, { name, images: [name], pack: "core" }, 1);
 }
 

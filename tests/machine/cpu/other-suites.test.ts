@@ -101,7 +101,7 @@ describe.runIf(canRunNatively()).each(ARCHITECTURES)("$debian programs", { timeo
     /** Links what the guest has run since the last call, and has it use that. */
     async function linkAndLoad(): Promise<void> {
         const name = `run-${++links}`;
-        await ship(image, [await linkInto(image, guest.machine, name)]);
+        await ship(image, [await linkInto(image, await guest.machine.takeRecording(), name)]);
         await guest.machine.loadModules([name]);
         expect((await guest.machine.statistics()).modules).toContain(name);
     }
