@@ -28,6 +28,8 @@ export interface CpuOptions {
     /** When code is translated. `threshold: Infinity` turns the translator off. */
     tuning?: Tuning;
     budget?: CodeBudget;
+    /** With it, the guest goes on when the quick tier's code does not compile. Without it, `run` throws. */
+    onFailedCompilation?: (thrown: unknown) => void;
 }
 
 export interface Tuning {
@@ -87,6 +89,10 @@ export class Cpu {
             hashPage,
             records,
             endSlice: () => this.endSlice(),
+            onFailedCompilation(thrown) {
+                if (!options.onFailedCompilation) throw thrown;
+                options.onFailedCompilation(thrown);
+            },
         });
 
         writeDecoderTables(this.memory.words, ENCODINGS);

@@ -1,9 +1,7 @@
-/** Owns the profiles and the quick tier's regions, within fixed budgets, and finds the pages that linked modules know. */
-import { readInstruction } from "../decoder/read-instruction";
+/** Owns the pages that have a profile, within a fixed budget, and decides which tier's code each has. */
 import type { MemoryViews } from "../host";
 import {
     CODE_PAGES,
-    HANDLER_LIMIT,
     IDENTITIES,
     LINKED_ENTRY_LIMIT,
     PAGE_BYTES,
@@ -13,107 +11,67 @@ import {
     QUEUE,
     REGION_LIMIT,
 } from "../layout";
-import { CounterPool, RegionCounters, type Counts } from "../linking/counters";
+import type { Counts } from "../linking/counters";
 import { InstalledModules, type LinkedPage } from "../linking/installed";
 import { nameOf, type HashPage, type PageName } from "../linking/page-names";
 import { PageHistory, Recorder, type RecordedPage } from "../linking/recorder";
-import { COUNT, enforceProtection, PROTECTED, TRANSLATED } from "../memory/code-pages";
+import { COUNT, enforceProtection, TRANSLATED } from "../memory/code-pages";
 import { flushFetches } from "../memory/tlb";
 import type { Mode } from "../state";
-import { translate } from "../translator/emitter";
-import { buildRegion, isInPage, type Node, type PageReader } from "../translator/region-graph";
-import type { Tier } from "../translator/tier";
-import type { Linker, Source } from "../wasm/linker";
-import { profiling, REGION } from "./dispatcher";
+import type { Linker } from "../wasm/linker";
+import { hasCode, overlaps, publish, type CodePage } from "./code-page";
+import { profiling } from "./dispatcher";
 import { EntryTable } from "./entry-table";
+import { QuickTier, type QuickBudget, type QuickOptions } from "./quick-tier";
 
-export interface CodeBudget {
+export interface CodeBudget extends QuickBudget {
     /** Pages with a profile, up to PROFILE_LIMIT. */
     pages: number;
-    /** Up to REGION_LIMIT. */
-    regions: number;
-    /** Of WebAssembly. The engine's machine code takes about twice as much. */
-    bytes: number;
 }
 
-export const FULL_BUDGET: CodeBudget = { pages: PROFILE_LIMIT, regions: REGION_LIMIT, bytes: 96 << 20 };
+export const FULL_BUDGET: CodeBudget = {
+    pages: PROFILE_LIMIT,
+    regions: REGION_LIMIT,
+    bytes: 96 << 20,
+    modules: 16_000,
+};
 
 /** The share of the profiles that is evicted at once, because each eviction flushes TLBs. */
 const EVICTED_SHARE = 1 / 32;
 
-/** Of the threshold: an instruction that has run less often is left out of a region. */
-const COLD_SHARE = 1 / 20;
-
-export interface CodeOptions {
+export interface CodeOptions extends QuickOptions {
     budget: CodeBudget;
     hashPage: HashPage;
     /** Whether regions count for the linker. */
     records: boolean;
-    /** Called when code is dropped that may be running. */
-    endSlice(): void;
-}
-
-interface CodePage {
-    /** The number of the page in linear memory. */
-    number: number;
-    profile: number;
-    mode: Mode;
-    identity: number;
-    regions: Set<Region>;
-    /** Set while its content is one that a module knows. Any write ends that. */
-    linked?: LinkedPage | undefined;
-    history?: PageHistory | undefined;
-}
-
-interface Region {
-    page: CodePage;
-    entry: number;
-    /** In pairs: the start and end of each of its instructions. */
-    ranges: Uint16Array;
-    /** In the table of functions. */
-    index: number;
-    batch: Batch;
-    counters: RegionCounters | undefined;
-}
-
-/** The regions of one module. An engine frees a module only as a whole. */
-interface Batch {
-    regions: Set<Region>;
-    bytes: number;
 }
 
 export class CodeCache {
-    /** Both from the oldest to the newest. */
+    /** From the oldest to the newest. */
     readonly #pages = new Map<number, CodePage>();
-    readonly #batches = new Set<Batch>();
     readonly #byProfile = new Map<number, CodePage>();
     readonly #freeProfiles: number[] = [];
-    readonly #freeIndexes: number[] = [];
     readonly #entries: EntryTable;
     readonly #modules: InstalledModules;
     readonly #recorder = new Recorder();
-    readonly #counters: CounterPool;
-    #regions = 0;
-    #bytes = 0;
+    readonly #quick: QuickTier;
     #linkedEntries = 0;
     #serial = 0;
     #onHotPage: ((name: PageName) => void) | undefined;
-    /** The instructions that dropped regions have counted. */
-    #countedBefore = 0;
 
     constructor(
         private readonly linker: Linker,
-        private readonly table: WebAssembly.Table,
+        table: WebAssembly.Table,
         private readonly memory: MemoryViews,
         private readonly options: CodeOptions,
     ) {
         this.#entries = new EntryTable(memory);
         this.#modules = new InstalledModules(linker, table);
-        this.#counters = new CounterPool(memory);
+        this.#quick = new QuickTier(linker, table, memory, this.#entries, options);
     }
 
     get usage(): CodeBudget {
-        return { pages: this.#pages.size, regions: this.#regions, bytes: this.#bytes };
+        return { pages: this.#pages.size, ...this.#quick.usage };
     }
 
     /** How many of the pages in use have linked code. */
@@ -122,9 +80,7 @@ export class CodeCache {
     }
 
     get recorded(): number {
-        let sum = this.#countedBefore;
-        for (const { regions } of this.#batches) for (const { counters } of regions) sum += counters?.total ?? 0;
-        return sum;
+        return this.#quick.recorded;
     }
 
     profileOf(number: number, mode: Mode): number {
@@ -138,7 +94,7 @@ export class CodeCache {
         this.#pages.set(number, page);
         this.#byProfile.set(profile, page);
         this.memory.view.setBigUint64(IDENTITIES + 8 * ((profile - PROFILES) / PAGE_BYTES), BigInt(identity), true);
-        this.#publish(page);
+        publish(this.memory, page);
         if (!linked) return profile;
         for (const [offset, index] of linked.entries) this.#entries.add(profile + offset, index);
         this.#linkedEntries += linked.entries.size;
@@ -160,7 +116,7 @@ export class CodeCache {
             // its next fetch then looks at its content again
             if (page.linked || losesAll || end - start === PAGE_BYTES) replaced.push(page);
             else {
-                this.#drop(overwritten);
+                this.#quick.drop(overwritten);
                 this.memory.bytes.fill(0, page.profile + start, page.profile + end);
             }
         }
@@ -205,50 +161,23 @@ export class CodeCache {
         const { memory } = this;
         const keys = memory.words.slice(QUEUE / 4, QUEUE / 4 + memory.read(profiling.queued));
         memory.write(profiling.queued, 0);
-        while (
-            this.#regions > 0 &&
-            (this.#regions + keys.length > this.options.budget.regions || this.#bytes > this.options.budget.bytes)
-        )
-            this.#drop([...this.#batches.values().next().value!.regions]);
+        this.#quick.makeRoom(keys.length);
+        this.#quick.translate(this.#stillQueued(keys));
+    }
 
-        const batch: Batch = { regions: new Set(), bytes: 0 };
-        const sources: Source[] = [];
+    /** One at a time, since the region of one instruction may take later ones in. */
+    *#stillQueued(keys: Iterable<number>): Generator<[CodePage, number]> {
+        const { bytes } = this.memory;
         const checked = new Set<CodePage>();
         for (const key of keys) {
             const page = this.#byProfile.get(key & -PAGE_BYTES);
-            // a region earlier in the queue may have taken the instruction in
-            if (!page || (memory.bytes[key]! & COUNT) !== COUNT) continue;
-            memory.bytes[key]! &= TRANSLATED;
-            if (this.#entries.has(key) || this.#regions >= this.options.budget.regions) continue;
+            if (!page || (bytes[key]! & COUNT) !== COUNT) continue;
+            bytes[key]! &= TRANSLATED;
+            if (this.#entries.has(key) || this.#quick.isFull) continue;
             if (!checked.has(page) && !this.#staysQuick(page)) continue;
             checked.add(page);
-            const reader = this.#readerOf(page);
-            const nodes = buildRegion(reader, key - page.profile);
-            if (nodes.length === 0) continue;
-            // Handling a miss in the TLB in place takes far more code than leaving it to the interpreter. A region that
-            // starts inside another usually exists because that one misses often.
-            const style = memory.bytes[key]! & TRANSLATED ? "refill" : "exit";
-            const { counters: probes } = this.#add(page, nodes, batch);
-            const tier: Tier = {
-                mode: page.mode,
-                identity: page.identity,
-                runs: reader.runs,
-                accessStyle: () => style,
-                probes,
-            };
-            sources.push({ ...REGION, body: (entry, depth) => translate(tier, nodes, entry, depth) });
+            yield [page, key - page.profile];
         }
-        if (sources.length === 0) return;
-
-        const { functions, bytes } = this.linker.compile(sources);
-        [...batch.regions].forEach((region, at) => {
-            this.table.set(region.index, functions[at]);
-            this.#markTranslated(region, true);
-        });
-        batch.bytes = bytes;
-        this.#bytes += bytes;
-        this.#batches.add(batch);
-        this.linker.link(enforceProtection.source)();
     }
 
     #bytesOf({ number }: Pick<CodePage, "number">): Uint8Array {
@@ -300,74 +229,6 @@ export class CodeCache {
         }
     }
 
-    #readerOf({ number, profile, mode }: CodePage): PageReader {
-        const { bytes } = this.memory;
-        const leastRuns = Math.max(1, COLD_SHARE * this.memory.read(profiling.threshold));
-        return {
-            decode: offset => readInstruction(this.linker, this.memory, number * PAGE_BYTES + offset, mode),
-            isCold: offset => (bytes[profile + offset]! & COUNT) < leastRuns,
-            // another page's code may well be hot
-            runs: offset => (isInPage(offset) ? bytes[profile + offset]! & COUNT : 1),
-            isEntry: offset => this.#entries.has(profile + offset),
-        };
-    }
-
-    #add(page: CodePage, nodes: readonly Node[], batch: Batch): Region {
-        const { bytes } = this.memory;
-        const ranges = new Uint16Array(2 * nodes.length);
-        nodes.forEach(({ offset, length }, at) => {
-            ranges[2 * at] = offset;
-            ranges[2 * at + 1] = offset + length;
-            // no longer queued, but still hot for the layout of this batch
-            if ((bytes[page.profile + offset]! & COUNT) === COUNT || at === 0)
-                bytes[page.profile + offset] = (bytes[page.profile + offset]! & TRANSLATED) | (COUNT - 1);
-        });
-        const index = this.#freeIndexes.pop() ?? HANDLER_LIMIT + this.#regions;
-        const counters = page.history?.latest && new RegionCounters(this.#counters);
-        const region: Region = { page, entry: nodes[0]!.offset, ranges, index, batch, counters };
-        this.#regions++;
-        batch.regions.add(region);
-        page.regions.add(region);
-        this.#entries.add(page.profile + region.entry, index);
-        this.#publish(page);
-        return region;
-    }
-
-    /** `recount`: an instruction in it must become hot again to get a region of its own. */
-    #markTranslated({ page, ranges }: Region, recount: boolean): void {
-        const { bytes } = this.memory;
-        for (let at = 0; at < ranges.length; at += 2) {
-            const [start, end] = [page.profile + ranges[at]!, page.profile + ranges[at + 1]!];
-            if (recount) bytes[start] = 1;
-            for (let address = start; address < end; address++) bytes[address]! |= TRANSLATED;
-        }
-    }
-
-    #drop(regions: readonly Region[]): void {
-        if (regions.length > 0) this.options.endSlice();
-        for (const region of regions) {
-            const { page, batch, index, counters } = region;
-            if (page.history?.latest) counters?.addTo(page.history.latest);
-            this.#countedBefore += counters?.total ?? 0;
-            counters?.release();
-            this.#entries.delete(page.profile + region.entry);
-            this.table.set(index, null);
-            this.#freeIndexes.push(index);
-            this.#regions--;
-            page.regions.delete(region);
-            batch.regions.delete(region);
-            if (batch.regions.size === 0 && this.#batches.delete(batch)) this.#bytes -= batch.bytes;
-        }
-        const { words } = this.memory;
-        for (const page of new Set(regions.map(region => region.page))) {
-            if (page.linked) continue;
-            for (let at = page.profile / 4; at < (page.profile + PAGE_BYTES) / 4; at++)
-                words[at]! &= COUNT * 0x0101_0101;
-            for (const region of page.regions) this.#markTranslated(region, false);
-            this.#publish(page);
-        }
-    }
-
     /** Takes the oldest pages without translations first: most have run once, when a program started. */
     #evictPages(): void {
         const pages = [...this.#pages.values()];
@@ -377,7 +238,7 @@ export class CodeCache {
 
     #release(pages: readonly CodePage[]): void {
         for (const page of pages) {
-            this.#drop([...page.regions]);
+            this.#quick.drop([...page.regions]);
             this.#recorder.finish(page.history?.read(counts => this.#addCounts(page, counts)) ?? []);
             for (const offset of page.linked?.entries.keys() ?? []) this.#entries.delete(page.profile + offset);
             this.#linkedEntries -= page.linked?.entries.size ?? 0;
@@ -390,15 +251,4 @@ export class CodeCache {
         }
         this.linker.link(flushFetches.source)();
     }
-
-    #publish(page: CodePage): void {
-        this.memory.words[CODE_PAGES / 4 + page.number] = page.profile | page.mode | (hasCode(page) ? PROTECTED : 0);
-    }
-}
-
-const hasCode = ({ regions, linked }: CodePage): boolean => regions.size > 0 || linked !== undefined;
-
-function overlaps({ ranges }: Region, start: number, end: number): boolean {
-    for (let at = 0; at < ranges.length; at += 2) if (ranges[at]! < end && ranges[at + 1]! > start) return true;
-    return false;
 }

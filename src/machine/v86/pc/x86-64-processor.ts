@@ -85,6 +85,7 @@ export class X86_64Processor implements Processor {
             bus: this.#bus,
             hashPage: bytes => bytesToHex(sha256(bytes)),
             records,
+            onFailedCompilation: thrown => console.warn("The VM interprets code that did not compile.", thrown),
         });
         this.#devices = new Devices(pc, {
             read: (address, count) => this.#bytes(address, count),

@@ -1,8 +1,10 @@
 // @debian binutils-x86-64-linux-gnu
 /** A run's result does not depend on how it is interrupted, or on what the code cache holds. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { CodeBudget } from "../../../../src/machine/cpu/execution/code-cache";
+import { REGION } from "../../../../src/machine/cpu/execution/dispatcher";
 import { Mode } from "../../../../src/machine/cpu/state";
+import { Linker } from "../../../../src/machine/cpu/wasm/linker";
 import { PAGE } from "./case";
 import { assembly, expectSameEnd, ScenarioMachine, VECTOR, type End, type Setup } from "./scenario";
 import { ARENA_FRAMES, AT, bytesOf, EAGER, INTERPRETED, numberOf } from "./test-machine";
@@ -55,27 +57,47 @@ test("a run can be saved at any moment, and restored on another CPU", () => {
     expectSameEnd(pair[0]!.finish(WORK), expected);
 });
 
+const AMPLE: CodeBudget = { pages: 100, regions: 1000, bytes: 1 << 20, modules: 1000 };
+
 test.each<[keyof CodeBudget, CodeBudget]>([
-    ["pages", { pages: 1, regions: 1000, bytes: 1 << 20 }],
-    ["pages", { pages: 20, regions: 1000, bytes: 1 << 20 }],
-    ["regions", { pages: 100, regions: 10, bytes: 1 << 20 }],
-    ["bytes", { pages: 100, regions: 1000, bytes: 8000 }],
+    ["pages", { ...AMPLE, pages: 1 }],
+    ["pages", { ...AMPLE, pages: 20 }],
+    ["regions", { ...AMPLE, regions: 10 }],
+    ["bytes", { ...AMPLE, bytes: 8000 }],
+    ["modules", { ...AMPLE, modules: 5 }],
 ])("the code cache evicts to stay within its %s: %o", (scarce, budget) => {
     const scenario = new ScenarioMachine(EAGER, { budget });
     const { cpu } = scenario.machine;
-    const peak: CodeBudget = { pages: 0, regions: 0, bytes: 0 };
+    const peak: CodeBudget = { pages: 0, regions: 0, bytes: 0, modules: 0 };
     scenario.start(WORK, Mode.User, WITH_PAGES);
     while (cpu.run(100) === "running")
-        for (const name of ["pages", "regions", "bytes"] as const)
+        for (const name of ["pages", "regions", "bytes", "modules"] as const)
             peak[name] = Math.max(peak[name], cpu.codeUsage[name]);
     expectSameEnd(scenario.finish(WORK), expected);
     expect(peak.pages).toBeLessThanOrEqual(budget.pages);
     expect(peak.regions).toBeLessThanOrEqual(budget.regions);
+    expect(peak.modules).toBeLessThanOrEqual(budget.modules);
     // a module's size is known only when it has been made, so the last one may go beyond
     expect(peak.bytes).toBeLessThanOrEqual(budget.bytes + 4000);
     expect(peak[scarce]).toBeGreaterThan(0.8 * budget[scarce]);
     cpu.forgetCode();
-    expect(cpu.codeUsage).toEqual({ pages: 0, regions: 0, bytes: 0 });
+    expect(cpu.codeUsage).toEqual({ pages: 0, regions: 0, bytes: 0, modules: 0 });
+});
+
+test("the guest goes on when the engine has no room for further regions", () => {
+    const failures: unknown[] = [];
+    const scenario = new ScenarioMachine(EAGER, { onFailedCompilation: thrown => failures.push(thrown) });
+    const { compile } = Linker.prototype;
+    const full = vi.spyOn(Linker.prototype, "compile").mockImplementation(function (this: Linker, sources) {
+        if (sources[0]!.params === REGION.params && scenario.machine.cpu.codeUsage.modules >= 8)
+            throw new RangeError("out of memory");
+        return compile.call(this, sources);
+    });
+    onTestFinished(() => full.mockRestore());
+    expectSameEnd(scenario.run(WORK, Mode.User, WITH_PAGES), expected);
+    // each failure has made room, or the next would have followed at once
+    expect(failures.length).toBeGreaterThan(10);
+    expect(full.mock.results.filter(({ type }) => type === "return").length).toBeGreaterThan(3 * failures.length);
 });
 
 test("RAM can lie above 2 GB, where addresses are negative as 32-bit integers", () => {
