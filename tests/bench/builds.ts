@@ -21,6 +21,7 @@ import { programs, runProgram } from "./programs";
 import { findQemu, startQemu } from "./qemu";
 import { table } from "./report";
 import { agentRunner, type Run, type Runner } from "./runner";
+import { visitTogether } from "./together";
 import { DOCKER_RUN, flask } from "./workload";
 
 export interface BuildFlags {
@@ -30,6 +31,7 @@ export interface BuildFlags {
     reading?: string;
     "no-qemu"?: boolean;
     firefox?: boolean;
+    together?: boolean;
 }
 
 /** By contestant, then by what was measured: a figure of each run. */
@@ -54,7 +56,9 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
     const known = [...BUILDS, ...REAL];
     if (builds.some(name => !known.includes(name))) throw usage("bench", `--builds takes ${known.join(", ")} or all`);
     const [runs, reading, against] = [runsOf(flags.runs), readingOf(flags.reading), againstOf(flags.against)];
-    const withQemu = !flags["no-qemu"] && builds.includes("flask");
+    if (flags.together && (against === undefined || flags.firefox || realIn(builds).length > 0))
+        throw usage("bench", "--together needs --against, and goes with neither --firefox nor real/NAME");
+    const withQemu = !flags["no-qemu"] && !flags.together && builds.includes("flask");
     if (withQemu) findQemu();
     const packs = builds.flatMap(name => (name === "express" ? ["node", "npm"] : (programs[name]?.packs ?? [])));
     await setUp({ image: true, page: true, browser: !flags.firefox, packs: [...new Set(packs)] });
@@ -74,6 +78,12 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
         };
     try {
         for (let run = 0; run < runs; run++) {
+            if (flags.together) {
+                await visitTogether([server.url, against!], LESSON, reading, (runner, place) =>
+                    measure(runner, builds, noteFor(place === 0 ? "this" : "other")),
+                );
+                continue;
+            }
             await visit(server.url, builds, reading, noteFor("this"));
             if (against !== undefined)
                 await visit(
@@ -88,11 +98,13 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
         await server.close();
         await registry.close();
     }
+    const names = ["this", "other", "qemu"].filter(name => name in results);
     const rows = Object.keys(results.this!).map(what => [
         what,
-        ...Object.values(results).map(figures => (figures[what] ? median(figures[what]).toFixed(2) : "-")),
+        ...names.map(name => (results[name]![what] ? median(results[name]![what]).toFixed(2) : "-")),
     ]);
-    console.log(`\n${table([[`median of ${runs}`, ...Object.keys(results)], ...rows])}\n`);
+    const title = `${flags.together ? "CPU time, " : ""}median of ${runs}`;
+    console.log(`\n${table([[title, ...names], ...rows])}\n`);
     return results;
 }
 

@@ -50,7 +50,7 @@ export const bench: Command = {
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
 npm run drydock -- bench --lessons all [--against URL] [--reading SECONDS] [--no-return] [--no-qemu] [--json FILE]
 npm run drydock -- bench --clusters swarm,kubernetes [--runs N] [--against URL] [--reading SECONDS] [--json FILE]
-npm run drydock -- bench --builds flask,express [--runs N] [--against URL] [--reading SECONDS] [--no-qemu] [--firefox] [--json FILE]
+npm run drydock -- bench --builds flask,express [--runs N] [--against URL] [--reading SECONDS] [--no-qemu] [--firefox] [--together] [--json FILE]
 npm run drydock -- bench --drills all [--runs N] [--site URL] [--json FILE]
 npm run drydock -- bench --profile COMMAND [--profile COMMAND]… [--json FILE]
 npm run drydock -- bench --profile-lesson ID [--course FOLDER] [--json FILE]
@@ -74,9 +74,11 @@ Measures, in one run on this machine:
   --builds NAMES   instead of all this: a first visit in Chromium with the prompt, docker run, peak memory, idle CPU, and these:
                    flask (its build and first response, also under QEMU), express (npm install), java (compiles and runs a source
                    file), go (a build), float (arithmetic in Python), jit (a hot loop in Node.js); "all" for these. Also, with
-                   micromamba: real/NAME, the pull and the job of a program in tests/real-images. It takes the next four
+                   micromamba: real/NAME, the pull and the job of a program in tests/real-images. It takes the next five
                    options, and has no limits
   --firefox        with --builds: in Firefox instead of Chromium, without the bytes
+  --together       with --builds and --against: both pages run each command at once, and the seconds are the CPU time of the
+                   guest's thread. That shows small differences on a busy computer, but leaves out waiting, memory and QEMU
   --runs N         with --clusters: so many visits to each (1), of which the median counts
   --against URL    with --lessons or --clusters: also on the Drydock that is served there, such as a release
   --reading N      with --lessons or --clusters: seconds of reading before the first step (60), and an eighth of that before
@@ -107,6 +109,7 @@ Measures, in one run on this machine:
                 clusters: { type: "string" },
                 builds: { type: "string" },
                 firefox: { type: "boolean" },
+                together: { type: "boolean" },
                 drills: { type: "string" },
                 site: { type: "string" },
                 runs: { type: "string" },
@@ -151,7 +154,8 @@ Measures, in one run on this machine:
             if (json) await writeOutput(json, JSON.stringify(measured, undefined, 2));
             return measured.bars.every(bar => bar.value <= bar.limit) ? 0 : 1;
         }
-        if (values.firefox && values.builds === undefined) throw usage("bench", "--firefox goes only with --builds");
+        for (const flag of ["firefox", "together"] as const)
+            if (values[flag] && values.builds === undefined) throw usage("bench", `--${flag} goes only with --builds`);
         if (values.site !== undefined) throw usage("bench", "--site goes only with --drills");
         if (values.clusters !== undefined) {
             const options = clusterOptions({ ...values, clusters: values.clusters });
