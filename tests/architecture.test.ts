@@ -59,6 +59,7 @@ const allowed: Record<string, readonly string[]> = {
     "image/builder": [
         "image/store",
         "image/fingerprint",
+        "course/format",
         "sandbox/internet",
         "machine/guest",
         "machine/docker",

@@ -37,9 +37,9 @@ export interface ShippedModule extends ModuleSummary {
     frames: number[];
     /** The version of the CPU that it fits. */
     cpu: string;
-    /** The repositories whose programs it has. None: it is the system's, which every machine loads. */
+    /** A lesson with an image of these repositories loads it before its programs run. */
     images: string[];
-    /** The pack that has those images. */
+    /** The pack that has its programs. */
     pack: string;
 }
 

@@ -3,6 +3,9 @@ import type { Bytes } from "../../shared/bytes/bytes";
 import type { ShippedModule } from "./image";
 import { decodeFrame } from "./zstd";
 
+/** The name of the one that every machine loads. */
+export const SYSTEM_MODULE = "system";
+
 /** What each frame but the last unpacks to. */
 export const FRAME_BYTES = 2 << 20;
 

@@ -13,30 +13,33 @@ import { createInternet } from "../../../sandbox/internet/router";
 import { createFileBundle } from "../../store/file-bundle";
 import { MODULE_RECORD } from "../packs/assemble";
 import { addModule } from "./add-module";
-import { WORKLOADS } from "./workloads";
+import { WORKLOADS } from "./workloads/list";
 
 const FOLDER = "/tmp/work";
 
 const [name, image, out] = process.argv.slice(2);
 const workload = WORKLOADS.find(one => one.name === name);
 if (!workload || !image || !out) throw new Error("usage: main WORKLOAD IMAGE OUT");
-const { images, packs, files, commands } = workload;
+const { images, packs, cluster, files, commands } = workload;
 
 const machine = createNodeMachine({
     image: { base: pathToFileURL(`${image}/`).href },
     boot: "snapshot",
+    leastMemory: cluster?.memory,
     records: true,
 });
 const guest = await openGuest(machine, { internet: createInternet(createFileBundle(image)) });
 // what the system's module has is then not recorded again
 await machine.loadModules([]);
 await guest.engineReady();
+for (const { path, content } of cluster?.scene.files ?? []) await guest.agent.files.write(path, content);
 for (const [path, text] of Object.entries(files)) await guest.agent.files.write(`${FOLDER}/${path}`, text);
 const shell = await openShell(guest.agent, { columns: 100, rows: 30 });
 shell.output.pipeTo(new WritableStream()).catch(() => undefined); // it ends with the guest
 await shell.run(`mkdir -p ${FOLDER} && cd ${FOLDER}`);
-for (const [done, command] of commands.entries()) {
-    console.error(`running command ${done + 1} of ${commands.length}`);
+const typed = [...(cluster?.scene.run ?? []), ...commands];
+for (const [done, command] of typed.entries()) {
+    console.error(`running command ${done + 1} of ${typed.length}`);
     const { code, output } = await shell.run(command);
     // On a host under heavy load, a client may time out; what has run until then still counts.
     if (code !== 0) console.error(`"${command}" exited with status ${code}: ${output.slice(-500).trim()}`);

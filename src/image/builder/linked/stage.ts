@@ -6,7 +6,9 @@ import { assemble } from "../packs/assemble";
 import { withNeeds } from "../packs/list";
 import { run } from "../stage-runner/program";
 import { defineStage, type Stage, type Workshop } from "../stage-runner/stage";
-import { SYSTEM, WORKLOADS, type Workload } from "./workloads";
+import { WORKLOADS } from "./workloads/list";
+import { SYSTEM } from "./workloads/system";
+import type { Workload } from "./workloads/workload";
 
 const MAIN = "src/image/builder/linked/main.ts";
 

@@ -6,7 +6,7 @@ import type { RecordedPage } from "../../cpu/linking/recorder";
 import { CPU_VERSION } from "../../cpu/linking/version";
 import type { ShippedModule } from "../../image/image";
 import type { ImageLoader } from "../../image/loader";
-import { unpackModule } from "../../image/shipped-module";
+import { SYSTEM_MODULE, unpackModule } from "../../image/shipped-module";
 import { ModuleSet, type ModuleBudget, type Offer } from "./module-set";
 
 /** What a browser adds. Each works in another thread. */
@@ -47,8 +47,8 @@ export class MachineModules {
     /** Loads the system's module and those of `images`. From then on, others are loaded or made as needed. Never rejects. */
     async load(images: readonly string[]): Promise<void> {
         const repositories = images.map(repositoryOf);
-        const isWanted = ({ images }: ShippedModule): boolean =>
-            images.length === 0 || images.some(name => repositories.includes(name));
+        const isWanted = ({ name, images }: ShippedModule): boolean =>
+            name === SYSTEM_MODULE || images.some(one => repositories.includes(one));
         // read again each time, since a build in the background may have added some
         const { modules = [] } = await this.loader.manifest().catch(() => ({ modules: undefined }));
         const shipped = modules.filter(({ cpu }) => cpu === CPU_VERSION);
@@ -63,10 +63,10 @@ export class MachineModules {
     }
 
     #offerOf(shipped: ShippedModule): Offer {
-        const { name, file, bytes, triggers, images } = shipped;
+        const { name, file, bytes, triggers } = shipped;
         const load = async (): Promise<WebAssembly.Module> =>
             (this.services ?? WebAssembly).compile(await unpackModule(shipped, await this.loader.file(file)));
-        return { id: name, bytes, triggers, isPinned: images.length === 0, load };
+        return { id: name, bytes, triggers, isPinned: name === SYSTEM_MODULE, load };
     }
 
     async #linkWhileRunning(services: ModuleServices): Promise<never> {
