@@ -27,6 +27,7 @@ test("a guest builds and runs containers within its memory budget", { timeout: d
     const guest = await startMachine({ internet: createInternet(createFileBundle(folder)) });
     onTestFinished(() => guest.stop());
     const { agent, machine } = guest;
+    await machine.loadModules(["python"]);
     await guest.engineReady();
     for (const [name, text] of Object.entries(flaskFiles())) await agent.files.write(`${flask.folder}/${name}`, text);
 
