@@ -19,7 +19,7 @@ export interface ChunkStoreOptions {
     base: string;
     table: ChunkTable;
     fetchFile: FetchFile;
-    /** Bytes of decoded chunks kept in memory. */
+    /** Bytes of decoded chunks kept in memory, and as many again for prefetched ones that have not been read. */
     memoryLimit?: number;
     /** Milliseconds between the first and second attempt, and at most; doubled in between. */
     firstPause?: number;
@@ -59,6 +59,9 @@ export class ChunkStore {
     onLoaded: (chunk: number, bytes: Uint8Array) => void = () => undefined;
     #options: Required<ChunkStoreOptions>;
     #memory: LeastRecentlyUsed<string>;
+    /** Prefetched, and not read since. The guest's other reads would push them out of `#memory` before their turn. */
+    #unread = new Map<string, Uint8Array>();
+    #everLoaded = new Set<string>();
     #inFlight = new Map<string, Loading>();
     /** Needed chunks for which the network is silent. */
     #missed = new Set<string>();
@@ -90,18 +93,31 @@ export class ChunkStore {
     /** The chunk if it is in memory. Do not write to it. */
     peek(chunk: number): Uint8Array | undefined {
         const hash = this.table.hash(chunk);
-        return hash === undefined ? this.#zeros : this.#memory.get(hash);
+        return hash === undefined ? this.#zeros : this.#read(hash);
     }
 
     /** True if loading the chunk ahead would gain nothing: it is here, or on its way. */
     has(chunk: number): boolean {
         const hash = this.table.hash(chunk);
-        return hash === undefined || this.#memory.has(hash) || this.#inFlight.has(hash);
+        return hash === undefined || this.#memory.has(hash) || this.#unread.has(hash) || this.#inFlight.has(hash);
     }
 
-    /** True while chunks loaded ahead push nothing out of memory. */
+    /** For one more prefetched chunk. */
     get hasRoom(): boolean {
-        return this.#memory.bytes + 8 * this.table.chunkBytes <= this.#memory.limit;
+        return (this.#unread.size + 1) * this.table.chunkBytes <= this.#memory.limit;
+    }
+
+    /**
+     * Keeps the chunk until it is read. Resolves to false if it has been loaded before, since the guest then has what it
+     * wanted in its page cache. Rejects as `load` does.
+     */
+    async prefetch(chunk: number): Promise<boolean> {
+        const hash = this.table.hash(chunk);
+        if (hash === undefined || this.#everLoaded.has(hash) || this.#inFlight.has(hash)) return false;
+        const bytes = this.load(chunk, "low");
+        const loading = this.#inFlight.get(hash)!;
+        await bytes.then(loaded => loading.needed || this.#unread.set(hash, loaded));
+        return true;
     }
 
     /**
@@ -111,7 +127,7 @@ export class ChunkStore {
     load(chunk: number, priority: RequestPriority = "high"): Promise<Uint8Array> {
         const hash = this.table.hash(chunk);
         if (hash === undefined) return Promise.resolve(this.#zeros);
-        const here = this.#memory.get(hash);
+        const here = this.#read(hash);
         if (here) return Promise.resolve(here);
         const needed = priority !== "low";
         const underWay = this.#inFlight.get(hash);
@@ -124,6 +140,7 @@ export class ChunkStore {
         loading.bytes = this.#loadChecked(chunk, hash, priority)
             .then(bytes => {
                 this.#memory.set(hash, bytes);
+                this.#everLoaded.add(hash);
                 this.onLoaded(chunk, bytes);
                 return bytes;
             })
@@ -137,6 +154,12 @@ export class ChunkStore {
     /** Stops waiting between attempts. */
     end(): void {
         this.#ended.abort();
+    }
+
+    #read(hash: string): Uint8Array | undefined {
+        const prefetched = this.#unread.get(hash);
+        if (prefetched && this.#unread.delete(hash)) this.#memory.set(hash, prefetched);
+        return this.#memory.get(hash);
     }
 
     async #loadChecked(chunk: number, hash: string, priority: RequestPriority): Promise<Uint8Array> {

@@ -10,7 +10,7 @@ const PACE = 15;
 
 /**
  * Loads chunks ahead in the background, in the order given, while the guest is idle: decoding takes the guest's thread.
- * Stops when memory is full, and at the first failure: the guest's own read will report the reason. Resolves to the
+ * Stops when too many are unread, and at the first failure: the guest's own read will report the reason. Resolves to the
  * number of chunks loaded.
  */
 export async function prefetchChunks(
@@ -27,8 +27,7 @@ export async function prefetchChunks(
             signal.throwIfAborted();
             while (store.busy >= LANES || !isIdle()) await delay(GIVE_WAY, signal);
             if (failed || !store.hasRoom) return;
-            if (store.has(chunk)) continue;
-            await store.load(chunk, "low");
+            if (!(await store.prefetch(chunk))) continue;
             loaded++;
             await delay(PACE, signal);
         }

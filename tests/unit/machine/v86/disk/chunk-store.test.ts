@@ -175,7 +175,7 @@ describe("prefetch", () => {
 
     test("loads in order, behind the guest, and stops when memory is full", async () => {
         const image = fakeImage(40);
-        const store = open(image, { memoryLimit: 12 * CHUNK_BYTES });
+        const store = open(image, { memoryLimit: 4 * CHUNK_BYTES });
         const order = [7, 3, 9, 30, 31, 32, 33, 34];
         const loaded = await prefetchChunks(store, order, idle, new AbortController().signal);
         expect(loaded).toBeGreaterThanOrEqual(4);
@@ -183,6 +183,20 @@ describe("prefetch", () => {
         expect(image.requests.map(({ path }) => path).slice(0, 3)).toEqual([7, 3, 9].map(image.pathOf));
         expect(image.requests.every(({ priority }) => priority === "low")).toBe(true);
         expect(store.peek(7)).toBeDefined();
+    });
+
+    test("goes on after the guest has read more than memory holds, and its chunks outlast further reads", async () => {
+        const image = fakeImage(30);
+        const store = open(image, { memoryLimit: 4 * CHUNK_BYTES });
+        for (let chunk = 0; chunk < 10; chunk++) await store.load(chunk);
+        expect(await prefetchChunks(store, [0, 1, 9, 20, 21], idle, new AbortController().signal)).toBe(2);
+        for (let chunk = 10; chunk < 20; chunk++) await store.load(chunk);
+        expect(store.peek(20)).toEqual(image.content.slice(20 * CHUNK_BYTES, 21 * CHUNK_BYTES));
+        await store.load(21);
+        expect(image.requests).toHaveLength(22);
+        // once read, they are like any other
+        for (let chunk = 22; chunk < 26; chunk++) await store.load(chunk);
+        expect([store.peek(20), store.peek(21)]).toEqual([undefined, undefined]);
     });
 
     test("skips what the disk does not have, and ends quietly at a failure", async () => {
