@@ -17,6 +17,9 @@ import { WORKLOADS } from "./workloads/list";
 
 const FOLDER = "/tmp/work";
 
+/** Milliseconds. Only a command that hangs takes so long, and it would hold up the build for ever. */
+const COMMAND_TIMEOUT = 30 * 60_000;
+
 const [name, image, out] = process.argv.slice(2);
 const workload = WORKLOADS.find(one => one.name === name);
 if (!workload || !image || !out) throw new Error("usage: main WORKLOAD IMAGE OUT");
@@ -40,7 +43,7 @@ await shell.run(`mkdir -p ${FOLDER} && cd ${FOLDER}`);
 const typed = [...(cluster?.scene.run ?? []), ...commands];
 for (const [done, command] of typed.entries()) {
     console.error(`running command ${done + 1} of ${typed.length}`);
-    const { code, output } = await shell.run(command);
+    const { code, output } = await shell.run(command, AbortSignal.timeout(COMMAND_TIMEOUT));
     // On a host under heavy load, a client may time out; what has run until then still counts.
     if (code !== 0) console.error(`"${command}" exited with status ${code}: ${output.slice(-500).trim()}`);
 }
