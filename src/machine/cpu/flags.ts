@@ -2,8 +2,9 @@
  * The status flags, computed lazily. An instruction records what it did and its two operands; a flag is derived from
  * that record when something reads it. Where the translator knows the operation, a condition is a single comparison.
  */
+import { statePart } from "./state-area";
 import { multiplyHigh } from "./wasm/wide-arithmetic";
-import { Flag, scratch } from "./state";
+import { Flag } from "./state";
 import { pureHelper } from "./wasm/linker";
 import {
     dropProvisional,
@@ -15,6 +16,8 @@ import {
     type Place,
 } from "./wasm/statements";
 import { coerce, i32, I32, I64, select, typeOfSize, type Operand, type Value } from "./wasm/value";
+
+const { scratch } = statePart("flags");
 
 export const enum Operation {
     /** `a` holds the flags themselves. */

@@ -14,17 +14,7 @@ export const STATE_AREA = { start: 2048, end: 4096 };
 
 const TABLES_START = 32 << 20;
 
-let stateEnd = STATE_AREA.start;
 let tablesEnd = TABLES_START;
-
-/** Aligned to its size, up to 16 bytes. */
-export function allocateState(bytes: number): number {
-    const alignment = Math.min(bytes, 16);
-    const address = Math.ceil(stateEnd / alignment) * alignment;
-    stateEnd = address + bytes;
-    if (stateEnd > STATE_AREA.end) throw new RangeError("the CPU's state area is full");
-    return address;
-}
 
 /** Aligned to a page. */
 function allocateTable(bytes: number): number {

@@ -1,7 +1,10 @@
 /** The registers, as cells of linear memory. Generated code reads and writes them there, so they are always current. */
-import { allocateState, GPR_AREA } from "./layout";
+import { GPR_AREA } from "./layout";
+import { statePart } from "./state-area";
 import { cell, type Cell } from "./wasm/statements";
 import type { Value } from "./wasm/value";
+
+const { allocate, scratch } = statePart("registers");
 
 /** The CPU is always in long mode. 32-bit code runs only at privilege level 3. */
 export const enum Mode {
@@ -59,15 +62,12 @@ export const enum Flag {
 export const savedRegisters = new Map<string, { address: number; bytes: number }>();
 
 function registerFile(name: string, bytes: number): number {
-    const address = allocateState(bytes);
+    const address = allocate(bytes);
     savedRegisters.set(name, { address, bytes });
     return address;
 }
 
 const register = (name: string, size: number): Cell => cell(size, registerFile(name, size));
-
-/** A cell that snapshots leave out. */
-export const scratch = (size: number): Cell => cell(size, allocateState(size));
 
 const element = (base: number, size: number, index: Value | number): Cell =>
     typeof index === "number" ? cell(size, base + size * index) : cell(size, index.shl(Math.log2(size)), base);

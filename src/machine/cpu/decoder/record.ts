@@ -2,8 +2,10 @@
  * What the decoder makes of an instruction. Its form is all that selects the code to run: the interpreter has a handler
  * for each. Its fields are the rest, such as register numbers, which a handler reads and the translator builds in.
  */
-import { scratch } from "../state";
+import { statePart } from "../state-area";
 import type { Value } from "../wasm/value";
+
+const { scratch } = statePart("decoder");
 
 /** Bits of a form. */
 export const enum Form {

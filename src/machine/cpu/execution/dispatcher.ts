@@ -2,7 +2,7 @@
 import { decode } from "../decoder/decoder";
 import { decoded, LOOKAHEAD } from "../decoder/record";
 import type { Host } from "../host";
-import { HASH_FACTOR, PAGE_BYTES, QUEUE, QUEUE_LIMIT, allocateState } from "../layout";
+import { HASH_FACTOR, PAGE_BYTES, QUEUE, QUEUE_LIMIT } from "../layout";
 import { pendingSite, voteForTarget } from "../linking/counters";
 import { bytesLeftInPage, commitWrite } from "../memory/access";
 import { COUNT, TRANSLATED } from "../memory/code-pages";
@@ -20,12 +20,12 @@ import {
     interruptShadow,
     mode,
     rip,
-    scratch,
     unspent,
 } from "../state";
 import { debugTraps, hasBreakpoints, isDebugging, matchBreakpoints, SINGLE_STEP, Watch } from "../system/debug";
 import { fault, Vector } from "../system/faults";
 import { Cause, deliver, deliverFault, Halt } from "../system/interrupts";
+import { statePart } from "../state-area";
 import { helper, hostFunction, withTable } from "../wasm/linker";
 import {
     block,
@@ -47,6 +47,8 @@ import {
 import { i32, I32, I64, select, type Value } from "../wasm/value";
 import { lookUpEntry } from "./entry-table";
 import { callHandler } from "./interpreter";
+
+const { allocate, scratch } = statePart("dispatcher");
 
 /**
  * Takes the address of its first instruction and the depth of the engine's stack, and returns the address of the
@@ -80,7 +82,7 @@ export const profiling = {
 };
 
 /** Holds an instruction that crosses pages. */
-const FETCH_BUFFER = allocateState(2 * LOOKAHEAD);
+const FETCH_BUFFER = allocate(2 * LOOKAHEAD);
 
 const acknowledgeInterrupt = hostFunction([], I32, (host: Host) => host.bus.acknowledgeInterrupt());
 

@@ -4,8 +4,8 @@
  * by the next instruction that waits.
  */
 import type { Host } from "../host";
-import { allocateState } from "../layout";
 import { Flag, fpu } from "../state";
+import { statePart } from "../state-area";
 import { helper, hostFunction, type Callable } from "../wasm/linker";
 import {
     block,
@@ -25,6 +25,8 @@ import { divideWide, multiplyHigh } from "../wasm/wide-arithmetic";
 import { chargeSoftOperation } from "./cost";
 import * as soft from "./softfloat";
 
+const { allocate } = statePart("extended");
+
 /** Bits of the status word. */
 export const STATUS = { stackFault: 0x40, c0: 0x100, c1: 0x200, c2: 0x400, c3: 0x4000 };
 const [PRECISION_SHIFT, ROUNDING_SHIFT] = [8, 10];
@@ -36,7 +38,7 @@ export const significandAt = (address: Value | number): Cell => cell(8, address)
 export const signAndExponentAt = (address: Value | number): Cell => cell(4, address, 8);
 
 /** What an empty register reads as. An operation on it yields the indefinite NaN, whatever its other operand. */
-export const EMPTY = allocateState(16);
+export const EMPTY = allocate(16);
 
 /** The slow path's view of the FPU. */
 export class SoftFpu {

@@ -5,15 +5,17 @@
  */
 import type { Host } from "../host";
 import type { Instruction } from "../instruction";
-import { allocateState } from "../layout";
-import { mxcsr, scratch } from "../state";
+import { mxcsr } from "../state";
 import { Vector } from "../system/faults";
+import { statePart } from "../state-area";
 import { helper, hostFunction } from "../wasm/linker";
 import { and, andNot, f32x4, i8x16, not, or, ZEROS, type FloatLanes } from "../wasm/simd";
 import { cell, leave, pin, variable, when } from "../wasm/statements";
 import { i32, I32, V128, type Type, type Value } from "../wasm/value";
 import { chargeSoftOperation } from "./cost";
 import { DOUBLE, Exception, SINGLE, type Environment, type Format } from "./softfloat";
+
+const { allocate, scratch } = statePart("sse");
 
 const MXCSR = { denormalsAreZero: 0x40, masksShift: 7, roundingShift: 13, flushToZero: 0x8000 };
 const ROUNDING = 3 << MXCSR.roundingShift;
@@ -39,7 +41,7 @@ export interface FloatOperation {
     exact(environment: Environment, a: bigint, b: bigint, c: bigint): bigint;
 }
 
-const OPERANDS = allocateState(3 * 16);
+const OPERANDS = allocate(3 * 16);
 const isUnmasked = scratch(4);
 const all = (mask: Value): Value => i8x16.allTrue(mask);
 

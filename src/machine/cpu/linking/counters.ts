@@ -1,10 +1,12 @@
 /** Regions of the quick tier count their runs and note where their transfers go, which is all that the linker needs. */
 import type { MemoryViews } from "../host";
 import { COUNTERS, COUNTERS_BYTES, PAGE_SHIFT } from "../layout";
-import { scratch } from "../state";
 import type { Probes } from "../translator/tier";
+import { statePart } from "../state-area";
 import { cell, pin, when } from "../wasm/statements";
 import { select, type Value } from "../wasm/value";
+
+const { scratch } = statePart("counters");
 
 /** The address of the site whose transfer the dispatcher is about to follow, or zero. */
 export const pendingSite = scratch(4);

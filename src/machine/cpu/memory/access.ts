@@ -1,14 +1,16 @@
 /** The slow paths of an access to data. Sizes are at most a page. */
 import type { Host } from "../host";
 import { PAGE_BYTES, READ_BOUNCE, WRITE_BOUNCE } from "../layout";
-import { scratch } from "../state";
 import { hasBreakpoints, matchBreakpoints, Watch } from "../system/debug";
+import { statePart } from "../state-area";
 import { helper, hostFunction } from "../wasm/linker";
 import { copyBytes, leave, leaveIf, pin, variable, when } from "../wasm/statements";
 import { i32, I32, I64, minimum, select, type Value } from "../wasm/value";
 import { isProtected, isTranslated } from "./code-pages";
 import { translateAddress } from "./paging";
 import { Access, misses, slotAt, slotOffset } from "./tlb";
+
+const { scratch } = statePart("access");
 
 const invalidate = hostFunction([I32, I32], undefined, (host: Host, linear: number, size: number) =>
     host.invalidate(linear >>> 0, size),

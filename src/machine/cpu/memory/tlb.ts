@@ -15,10 +15,12 @@ import {
     TLB_SLOTS,
     TLBS,
 } from "../layout";
-import { scratch } from "../state";
+import { statePart } from "../state-area";
 import { helper } from "../wasm/linker";
 import { cell, fillBytes, leaveIf, pin, repeatWhile, variable, when, type Cell } from "../wasm/statements";
 import { i32, I32, I64, type Operand, type Value } from "../wasm/value";
+
+const { scratch } = statePart("tlb");
 
 /** Bits. Without `Fetch`, their value is the number of the TLB. */
 export const enum Access {

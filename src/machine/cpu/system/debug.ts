@@ -1,8 +1,11 @@
 /** Single-stepping and the debug registers. While either is in use, everything is interpreted. */
-import { breakpoint, controlFlags, dr7, Flag, scratch } from "../state";
+import { breakpoint, controlFlags, dr7, Flag } from "../state";
+import { statePart } from "../state-area";
 import { helper } from "../wasm/linker";
 import { pin, when } from "../wasm/statements";
 import { I32, I64, select, type Value } from "../wasm/value";
+
+const { scratch } = statePart("debug");
 
 /** DR7's R/W field. */
 export const enum Watch {

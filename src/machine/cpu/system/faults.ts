@@ -1,7 +1,9 @@
 /** An exception that has been raised, and waits for the dispatcher to deliver it. */
-import { scratch } from "../state";
+import { statePart } from "../state-area";
 import { leave, when } from "../wasm/statements";
 import type { Operand, Value } from "../wasm/value";
+
+const { scratch } = statePart("faults");
 
 export const enum Vector {
     DivideError = 0,

@@ -17,7 +17,9 @@ test("each image that a lesson uses has a linked module", () => {
     const lessons = join(root, "lessons");
     const refs = readdirSync(lessons, { recursive: true, encoding: "utf8" })
         .filter(path => path.endsWith("lesson.md"))
-        .flatMap(path => /^ {2}images: \[(.+)\]/m.exec(readFileSync(join(lessons, path), "utf8"))?.[1]!.split(",") ?? [])
+        .flatMap(
+            path => /^ {2}images: \[(.+)\]/m.exec(readFileSync(join(lessons, path), "utf8"))?.[1]!.split(",") ?? [],
+        )
         .map(ref => ref.replace(/[" ]/g, ""));
     expect(refs).toContain("python:3.13-slim");
     expect(withoutModule(refs)).toEqual([]);
@@ -27,6 +29,9 @@ test.each(LARGE_KINDS)("each image of the cluster %s has a linked module", kind 
     expect(withoutModule(CLUSTERS[kind].setup({}, []).images)).toEqual([]);
 });
 
-test.each(WORKLOADS.filter(({ cluster }) => cluster))("the workload $name has the packs of the images that its cluster pulls", ({ packs, cluster }) => {
-    expect(withNeeds(packs)).toEqual(expect.arrayContaining(packsOfImages(cluster!.images)));
-});
+test.each(WORKLOADS.filter(({ cluster }) => cluster))(
+    "the workload $name has the packs of the images that its cluster pulls",
+    ({ packs, cluster }) => {
+        expect(withNeeds(packs)).toEqual(expect.arrayContaining(packsOfImages(cluster!.images)));
+    },
+);

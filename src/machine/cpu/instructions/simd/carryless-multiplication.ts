@@ -1,14 +1,16 @@
 /** PCLMULQDQ: the product of two polynomials over GF(2), for GCM and CRCs. */
 import type { Definition } from "../../instruction";
-import { allocateState } from "../../layout";
+import { statePart } from "../../state-area";
 import { pureHelper } from "../../wasm/linker";
 import { extract, i64x2, or, replace, shuffle, xor, ZEROS } from "../../wasm/simd";
 import { cell, pin } from "../../wasm/statements";
 import { I32, I64, V128, type Value } from "../../wasm/value";
 import { combining, withVex } from "./operands";
 
+const { allocate } = statePart("carryless");
+
 /** The first factor's product with each value of four bits. The first entry stays zero. */
-const MULTIPLES = allocateState(16 * 16);
+const MULTIPLES = allocate(16 * 16);
 
 const shiftBytes = (a: Value, count: number): Value => shuffle(1, ZEROS, a, index => 16 - count + index);
 const shiftBits = (a: Value, count: number): Value => or(i64x2.shl(a, count), i64x2.shr(shiftBytes(a, 8), 64 - count));

@@ -2,15 +2,17 @@
 import { EMPTY, signAndExponentAt, significandAt, STATUS } from "../../float/extended";
 import { Exception } from "../../float/softfloat";
 import { define, type Definition, type Instruction, type Semantics } from "../../instruction";
-import { allocateState } from "../../layout";
 import { fpu } from "../../state";
 import { Vector } from "../../system/faults";
+import { statePart } from "../../state-area";
 import { helper } from "../../wasm/linker";
 import { pin, variable, when } from "../../wasm/statements";
 import { i32, I32, select, type Operand, type Value } from "../../wasm/value";
 
+const { allocate } = statePart("x87");
+
 /** For an operand from memory, or a result on its way to the stack. */
-export const TEMPORARY = i32(allocateState(16));
+export const TEMPORARY = i32(allocate(16));
 
 const unmasked = (): Value => fpu.status.and(fpu.control.not()).and(Exception.All);
 
