@@ -5,7 +5,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { openShell } from "../../../machine/agent/shell";
 import { AHEAD_OF_TIME, link } from "../../../machine/cpu/linking/link";
 import { createNodeMachine } from "../../../machine/emulator/node/start";
 import { openGuest } from "../../../machine/guest/guest";
@@ -13,17 +12,13 @@ import { createInternet } from "../../../sandbox/internet/router";
 import { createFileBundle } from "../../store/file-bundle";
 import { MODULE_RECORD } from "../packs/assemble";
 import { addModule } from "./add-module";
+import { runWorkload } from "./run-workload";
 import { WORKLOADS } from "./workloads/list";
-
-const FOLDER = "/tmp/work";
-
-/** Milliseconds. Only a command that hangs takes so long, and it would hold up the build for ever. */
-const COMMAND_TIMEOUT = 30 * 60_000;
 
 const [name, image, out] = process.argv.slice(2);
 const workload = WORKLOADS.find(one => one.name === name);
 if (!workload || !image || !out) throw new Error("usage: main WORKLOAD IMAGE OUT");
-const { images, packs, cluster, files, commands } = workload;
+const { images, packs, cluster } = workload;
 
 const machine = createNodeMachine({
     image: { base: pathToFileURL(`${image}/`).href },
@@ -35,18 +30,8 @@ const guest = await openGuest(machine, { internet: createInternet(createFileBund
 // what the system's module has is then not recorded again
 await machine.loadModules([]);
 await guest.engineReady();
-for (const { path, content } of cluster?.scene.files ?? []) await guest.agent.files.write(path, content);
-for (const [path, text] of Object.entries(files)) await guest.agent.files.write(`${FOLDER}/${path}`, text);
-const shell = await openShell(guest.agent, { columns: 100, rows: 30 });
-shell.output.pipeTo(new WritableStream()).catch(() => undefined); // it ends with the guest
-await shell.run(`mkdir -p ${FOLDER} && cd ${FOLDER}`);
-const typed = [...(cluster?.scene.run ?? []), ...commands];
-for (const [done, command] of typed.entries()) {
-    console.error(`running command ${done + 1} of ${typed.length}`);
-    const { code, output } = await shell.run(command, AbortSignal.timeout(COMMAND_TIMEOUT));
-    // On a host under heavy load, a client may time out; what has run until then still counts.
-    if (code !== 0) console.error(`"${command}" exited with status ${code}: ${output.slice(-500).trim()}`);
-}
+// On a host under heavy load, a client may time out; what has run until then still counts.
+for (const failure of await runWorkload(guest.agent, workload, console.error)) console.error(failure);
 const recording = await machine.takeRecording();
 guest.close();
 await machine.stop();

@@ -19,6 +19,6 @@ export interface Workload {
 }
 
 export const times = (count: number, command: string): string =>
-    `for n in $(seq ${count}); do ${command} || break; done`;
+    `(for n in $(seq ${count}); do ${command} || exit; done)`;
 
 export const awaitSuccess = (command: string): string => `timeout 300 sh -c 'until ${command}; do sleep 0.5; done'`;
