@@ -1,3 +1,4 @@
+// @debian binutils-x86-64-linux-gnu
 /** FMA and F16C are built from other arithmetic, which random operands would seldom catch rounding twice. */
 import { afterAll, expect, test } from "vitest";
 import { Mode } from "../../../../src/machine/cpu/state";
