@@ -63,9 +63,9 @@ func (a *authority) keyStore() []byte {
 	return append(store, digest[:]...)
 }
 
-// config is for a server. What it leaves to the library is right for a processor without AES instructions: ChaCha20 comes
-// first, session tickets are on. Measured on 386, a handshake's two sides together: X25519 4.0 ms, P-256 4.8 ms, RSA-2048
-// instead of ECDSA 12.6 ms; ChaCha20 62 MB/s, AES-GCM 27 MB/s. The post-quantum exchanges cost time and protect nothing here.
+// config is for a server. It leaves session tickets and the cipher to the library: AES-GCM costs the VM as much as
+// ChaCha20. Measured on 386, a handshake's two sides together: X25519 4.0 ms, P-256 4.8 ms, RSA-2048
+// instead of ECDSA 12.6 ms. The post-quantum exchanges cost time and protect nothing here.
 func (a *authority) config() *tls.Config {
 	return &tls.Config{
 		MinVersion:       tls.VersionTLS12,
