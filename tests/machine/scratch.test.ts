@@ -135,7 +135,7 @@ test("a project that does not resolve fails with Compose's message", async () =>
     await write({ "compose.yaml": "services:\n  web: { image: busybox, port: 80 }\n" });
     expect(await script("compose", "true")).toMatchObject({
         code: "script.bad-compose-file",
-        excerpt: expect.stringMatching(/ \/workspace\/compose.yaml.* port /),
+        excerpt: expect.stringMatching(/ \/workspace\/compose.yaml.* 'port' /),
     });
 });
 

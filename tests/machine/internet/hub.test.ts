@@ -56,7 +56,7 @@ describe("docker", { timeout: 300_000 }, () => {
             /^hello-world@sha256:[0-9a-f]{64}\nbusybox@sha256:[0-9a-f]{64}$/,
         );
         expect(JSON.parse(await sh("docker info -f '{{json .RegistryConfig}}'"))).toMatchObject({
-            InsecureRegistryCIDRs: ["127.0.0.0/8"],
+            InsecureRegistryCIDRs: ["127.0.0.0/8", "::1/128"],
             IndexConfigs: { "docker.io": { Secure: true } },
         });
     });
