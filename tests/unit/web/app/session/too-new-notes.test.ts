@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import type { Agent, Pty } from "../../../../../src/machine/agent/agent";
 import { Shell } from "../../../../../src/machine/agent/shell";
-import { encodeText } from "../../../../../src/shared/bytes/bytes";
+import { encodeText, type Bytes } from "../../../../../src/shared/bytes/bytes";
 import { withTooNewNotes } from "../../../../../src/web/app/session/too-new-notes";
 
 const mark = (text: string): string => `\x1b]633;${text}\x07`;
@@ -15,7 +15,12 @@ const note = (names: string): string =>
 const answer = async () => ({ code: 0, stdout: VERSIONS, stderr: "" });
 
 function shown(chunks: string[], exec: () => Promise<unknown> = answer): Promise<string> {
-    const output = ReadableStream.from(chunks.map(encodeText));
+    const output = new ReadableStream<Bytes>({
+        start(controller) {
+            for (const chunk of chunks) controller.enqueue(encodeText(chunk));
+            controller.close();
+        },
+    });
     const shell = new Shell({ output, exit: new Promise(() => undefined) } as Pty, "nonce");
     return new Response(withTooNewNotes(shell, { exec: exec as Agent["exec"] })).text();
 }
