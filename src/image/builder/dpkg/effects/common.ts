@@ -20,7 +20,11 @@ export const commonEffects: Effects = {
     binutils: nothing,
     "ca-certificates": trustDebiansAuthorities,
     cpp: scriptAlternatives,
-    "docker.io": tree => void addGroup(tree, "docker", { system: true }),
+    "docker.io"(tree) {
+        // systemd-sysusers counts down from 999, and locks a password in its own way
+        addGroup(tree, "docker", { id: 999 });
+        tree.edit("/etc/gshadow", text => text.replace(/^docker:!:/m, "docker:!*:"));
+    },
     "g++": scriptAlternatives,
     gcc: scriptAlternatives,
     git: nothing,
