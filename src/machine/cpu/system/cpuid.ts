@@ -55,7 +55,7 @@ export function identify(
     subleaf: number,
     { cr4, xcr0, model }: { cr4: number; xcr0: number; model: Model },
 ): number[] {
-    const isV3 = model >= Model.V3;
+    const isV3 = model > Model.V2;
     switch (leaf) {
         case 0:
             return [0xd, VENDOR_B, VENDOR_C, VENDOR_D];
