@@ -57,7 +57,9 @@ const QUIET_BUS: Bus = {
 
 const hashPage = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 
-export type MachineOptions = Partial<Pick<CpuOptions, "tuning" | "budget" | "ram">> & { bus?: Partial<Bus> };
+export type MachineOptions = Partial<Pick<CpuOptions, "tuning" | "budget" | "onFailedCompilation" | "ram">> & {
+    bus?: Partial<Bus>;
+};
 
 export class TestMachine {
     readonly memory: WebAssembly.Memory;
