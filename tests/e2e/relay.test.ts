@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { writeLink } from "../../src/course/links/link";
 import { canRunNatively } from "../../src/machine/native/native-machine";
 import { USUAL_PORTS } from "../../src/sandbox/relay/relay";
+import { saveCheckpoint } from "../browser/checkpoints";
 import { step } from "../browser/step";
 import { gitOverHttp, makeRepository } from "../internet/git-servers";
 import { startTestInternet } from "../internet/namespaces";
@@ -63,6 +64,7 @@ test.runIf(canRunNatively())(
         });
 
         await step("the answer survives a reload, and the switch takes it back", async () => {
+            await saveCheckpoint(page, "Connected");
             await page.reload();
             await student.ready();
             expect(await run("git ls-remote http://github.com/acme/app")).toBe(0);
