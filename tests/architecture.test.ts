@@ -351,6 +351,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     cli: [
+        "hosting/outbound",
         "hosting/relay",
         "sandbox/relay",
         "course/links",
