@@ -12,7 +12,7 @@ import { nativeIfPossible, startMachine } from "./machine";
 test.each(WORKLOADS)("each command of the workload $name succeeds", { timeout: 30 * 60_000 }, async workload => {
     const guest = await startMachine({
         native: nativeIfPossible && !workload.cluster,
-        leastMemory: workload.cluster?.memory,
+        leastMemory: workload.cluster?.memory || undefined,
         internet: createInternet(createFileBundle((await currentImage()).folder)),
     });
     onTestFinished(() => guest.stop());

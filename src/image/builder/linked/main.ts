@@ -23,7 +23,7 @@ const { images, packs, cluster } = workload;
 const machine = createNodeMachine({
     image: { base: pathToFileURL(`${image}/`).href },
     boot: "snapshot",
-    leastMemory: cluster?.memory,
+    leastMemory: cluster?.memory || undefined,
     records: true,
 });
 const guest = await openGuest(machine, { internet: createInternet(createFileBundle(image)) });
