@@ -22,7 +22,6 @@ const { images, packs, cluster } = workload;
 
 const machine = createNodeMachine({
     image: { base: pathToFileURL(`${image}/`).href },
-    boot: "snapshot",
     leastMemory: cluster?.memory || undefined,
     records: true,
 });
