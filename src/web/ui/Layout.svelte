@@ -15,7 +15,6 @@
     import KeepRecording from "./inspector/calls/KeepRecording.svelte";
     import LessonPane from "./lesson/LessonPane.svelte";
     import NarrowTabs from "./NarrowTabs.svelte";
-    import NetworkPane from "./network/NetworkPane.svelte";
     import PreviewPane from "./preview/PreviewPane.svelte";
     import SideTabs from "./SideTabs.svelte";
     import TerminalPane from "./terminal/TerminalPane.svelte";
@@ -43,7 +42,7 @@
         if (isTyping(target)) typedIn = (target as Element).closest("#pane-terminal") ? "terminal" : "upper";
     }
 
-    const order = ["lesson", "terminal", "editor", "preview", "network"] as const;
+    const order = ["lesson", "terminal", "editor", "preview"] as const;
     const parts = oneByOne(order.length);
     const has = (pane: (typeof order)[number]) => order.indexOf(pane) < parts.made;
 
@@ -75,8 +74,8 @@
 {#snippet preview()}<div class="pane" id="pane-preview" tabindex="-1">
         {#if has("preview")}<PreviewPane />{/if}
     </div>{/snippet}
-{#snippet network()}<div class="pane" id="pane-network" tabindex="-1">
-        {#if has("network")}<NetworkPane />{/if}
+{#snippet network(isShown: boolean)}<div class="pane" id="pane-network" tabindex="-1">
+        {#if isShown}<Later load={() => import("./network/NetworkPane.svelte")} />{/if}
     </div>{/snippet}
 
 <!-- Nothing is there while it is not shown, because it keeps asking the containers. Its code is loaded when it is first shown. -->
@@ -100,7 +99,7 @@
         <SideTabs />
         <div class="shown">
             <div hidden={panes.side !== "preview"}>{@render preview()}</div>
-            <div hidden={panes.side !== "network"}>{@render network()}</div>
+            <div hidden={panes.side !== "network"}>{@render network(panes.side === "network")}</div>
             <div hidden={panes.side !== "cluster"}>{@render cluster(panes.side === "cluster")}</div>
             <div hidden={panes.side !== "lab"}>{@render lab(panes.side === "lab")}</div>
         </div>
@@ -119,7 +118,7 @@
         <div hidden={shown !== "editor"}>{@render editor()}</div>
         <div hidden={shown !== "terminal"}>{@render terminal()}</div>
         <div hidden={shown !== "preview"}>{@render preview()}</div>
-        <div hidden={shown !== "network"}>{@render network()}</div>
+        <div hidden={shown !== "network"}>{@render network(shown === "network")}</div>
         <div hidden={shown !== "cluster"}>{@render cluster(shown === "cluster")}</div>
         <div hidden={shown !== "lab"}>{@render lab(shown === "lab")}</div>
         {#if panes.side === "lab" && workbench.lab.tab === "calls"}<KeepRecording />{/if}
