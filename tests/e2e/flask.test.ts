@@ -27,7 +27,9 @@ test("a student in Chromium does the Flask lesson, with wrong turns", { timeout:
         await saysWhy("Write the Dockerfile", /WORKDIRR/);
         const { code } = await student.type("docker build -t docker-flask:1.0 .", { timeout: SLOW });
         expect(code).not.toBe(0);
-        await expect.poll(() => student.terminalText()).toMatch(/unknown instruction:\s+WORKDIRR/i);
+        // the terminal wraps the message anywhere
+        const unwrapped = async () => (await student.terminalText()).replaceAll("\n", "");
+        await expect.poll(unwrapped).toMatch(/unknown ?instruction: ?WORKDIRR/i);
     });
 
     await step("corrects it, answers the question, and passes", async () => flaskSteps.writeDockerfile(visit));
