@@ -41,7 +41,8 @@ test.runIf(canRunNatively())(
         const run = async (command: string) => (await student.type(command, { timeout: SLOW })).code;
         const question = page.getByRole("alertdialog", { name: "Give the machine internet access?" });
         const connections = page.getByRole("region", { name: "Connections to the internet" });
-        await page.addInitScript(() => localStorage.setItem("drydock.mirror", "on"));
+        // it also runs on about:blank, which has no storage
+        await page.addInitScript(() => location.host && localStorage.setItem("drydock.mirror", "on"));
         await student.open(visit.url, "playground");
 
         await step("a clone waits for the click, whatever was said about the mirror before", async () => {
@@ -64,7 +65,7 @@ test.runIf(canRunNatively())(
         });
 
         await step("the answer survives a reload, and the switch takes it back", async () => {
-            await saveCheckpoint(page, "Connected");
+            await saveCheckpoint(page, "Before the reload");
             await page.reload();
             await student.ready();
             expect(await run("git ls-remote http://github.com/acme/app")).toBe(0);
