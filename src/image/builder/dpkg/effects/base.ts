@@ -51,7 +51,7 @@ export const baseEffects: Effects = {
     apt: nothing,
     "base-files": {
         preinst(tree) {
-            for (const name of ["lib32", "lib64", "libo32", "libx32"])
+            for (const name of ["lib32", "libo32", "libx32"])
                 divert(tree, `/${name}`, `/.${name}.usr-is-merged`, "base-files");
         },
         postinst: setUpFolders,
