@@ -19,8 +19,9 @@ export const busybox: PlanRecipe = async inputs => {
     const explain = await readFile(join(HUB, "debian/files", EXPLAIN), "utf8");
     return {
         code: import.meta.filename,
-        description:
-            "BusyBox for linux/amd64 from Debian's package busybox-static, which lacks some applets of its upstream's defaults, such as pkill; not the image of that name on Docker Hub",
+        description: byDrydock(
+            "BusyBox for linux/amd64 from Debian's package busybox-static, which lacks some applets of its upstream's defaults, such as pkill",
+        ),
         labels: { "org.opencontainers.image.licenses": "GPL-2.0-only" },
         cmd: ["sh"],
         inputs: [explain],
