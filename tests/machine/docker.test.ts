@@ -20,7 +20,11 @@ describe("in the VM", () => {
         machine = await startMachine();
         await machine.engineReady();
         for (const line of preparation) await sh(line);
-        return { docker: machine.docker, tag: async () => void (await sh("docker tag busybox seen:1")) };
+        return {
+            docker: machine.docker,
+            architecture: "amd64",
+            tag: async () => void (await sh("docker tag busybox seen:1")),
+        };
     });
 });
 

@@ -14,7 +14,7 @@ const tagEvent = (at: number) =>
 
 dockerSuite("docker client on the recorded engine", async () => {
     const engine = new FakeEngine();
-    return { docker: createDocker(engine), tag: async () => engine.tell(tagEvent(1_795_253_700)) };
+    return { docker: createDocker(engine), architecture: "386", tag: async () => engine.tell(tagEvent(1_795_253_700)) };
 });
 
 const failure = (promise: Promise<unknown>) =>

@@ -7,6 +7,8 @@ import type { Docker, DockerEvent } from "../../../../src/machine/docker/docker"
 
 export interface Bench {
     docker: Docker;
+    /** Of its images. */
+    architecture: string;
     /** Causes an event of type "image", action "tag", with the attribute name "seen:1". */
     tag(): Promise<void>;
 }
@@ -111,7 +113,7 @@ export function dockerSuite(name: string, open: () => Promise<Bench>): void {
             const image = await docker.images.inspect("docker-flask:1.0");
             expect(image).toMatchObject({
                 tags: expect.arrayContaining(["docker-flask:1.0"]),
-                architecture: "386",
+                architecture: bench.architecture,
                 entrypoint: ["httpd"],
                 workingFolder: "/app",
                 exposedPorts: ["5000/tcp"],
