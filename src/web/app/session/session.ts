@@ -15,6 +15,7 @@ import { clockSetterFor } from "../../../machine/guest/clock";
 import type { ClusterShape } from "../../../machine/guest/cluster-access/cluster-ports";
 import { onHost } from "../../../machine/guest/cluster-access/on-host";
 import { previewAddress } from "../../../machine/guest/cluster-access/preview-address";
+import type { DockerEvent } from "../../../machine/docker/docker";
 import { openGuest, type Guest } from "../../../machine/guest/guest";
 import { renamePreloadedImages } from "../../../machine/guest/preloaded-images";
 import { LabWatch } from "../../../sandbox/inspector/inspector-watch";
@@ -256,6 +257,7 @@ export class Session implements Sandbox {
             lifetime.add(this.lab.start(guest));
             await Promise.race([this.#prompted.promise, delay(PROMPT_MILLISECONDS, abort.signal)]);
             this.#loadModules(machine, this.#lesson.lesson);
+            lifetime.add(guest.events.listen(event => this.#loadPulledModule(machine, event)));
             await this.#lull.reached(LULL_MILLISECONDS, abort.signal);
             this.#calm.resolve();
             machine.tuning?.prefetch();
@@ -316,6 +318,11 @@ export class Session implements Sandbox {
 
     #loadModules({ tuning }: Machine, { engine }: GuestLesson): void {
         void tuning?.loadModules(engine.state.lesson.requires.images);
+    }
+
+    /** A real image has other programs than the catalogue's of the same name. */
+    #loadPulledModule({ tuning }: Machine, { type, action, id }: DockerEvent): void {
+        if (type === "image" && action === "pull" && !this.hasRealImages) void tuning?.loadModules([id]);
     }
 
     /**

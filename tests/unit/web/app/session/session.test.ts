@@ -42,6 +42,7 @@ async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<
         engine: Deferred<void>;
         gone: Deferred<unknown>;
         engineLost: Signal<void>;
+        events: Feed<DockerEvent>;
         closed: boolean;
     }[] = [];
     const shells: EventfulShell[] = [];
@@ -75,6 +76,7 @@ async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<
                 engine: deferred<void>(),
                 gone: deferred<unknown>(),
                 engineLost: new Signal<void>(),
+                events: new Feed<DockerEvent>(10),
                 closed: false,
             };
             guests.push(guest);
@@ -85,7 +87,7 @@ async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<
                     setTime: async () => undefined,
                     end: guest.gone.promise,
                 },
-                events: new Feed<DockerEvent>(10),
+                events: guest.events,
                 engineLost: guest.engineLost,
                 engineReady: () => guest.engine.promise,
                 close: () => void (guest.closed = true),
@@ -141,7 +143,7 @@ describe("session", () => {
         expect(kinds()).toEqual(["emulator", "snapshot", "agent", "files", "ready", "ready"]);
     });
 
-    test("asks for the lesson's linked modules only after the prompt", async () => {
+    test("asks for the lesson's linked modules only after the prompt, and for those of a pulled image", async () => {
         const requires = { ...makeLesson([]).requires, images: ["redis:8"] };
         const { machines, guests, run, shell, shells, states } = await makeSession({}, { requires });
         const asked = () => machines[0]!.worker.of("load-modules");
@@ -153,6 +155,9 @@ describe("session", () => {
         await shell();
         shells[0]!.events.emit({ kind: "prompt" });
         await vi.waitFor(() => expect(asked()).toMatchObject([{ images: ["redis:8"] }]));
+        for (const action of ["tag", "pull"])
+            guests[0]!.events.emit({ type: "image", action, id: "node:20-slim", attributes: {}, time: 0 });
+        expect(asked()).toMatchObject([{ images: ["redis:8"] }, { images: ["node:20-slim"] }]);
     });
 
     test("tells why the snapshot was not used", async () => {
