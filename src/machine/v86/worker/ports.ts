@@ -52,11 +52,11 @@ export class RawPorts {
         this.#holdAcknowledgements();
         for (const port of [1, 2, 3] as const)
             emulator.add_listener(`virtio-console${port}-output-bytes`, bytes => this.#gather(port, bytes));
-        // between two turns of the CPU the guest may have provided new buffers
+        // After each turn, since a guest that has used up its input then waits, and its next turn may be far off.
         const turn = emulator.v86.yield_callback;
         emulator.v86.yield_callback = tick => {
-            if (this.#pumpTimer) this.#pumpAll();
             turn.call(emulator.v86, tick);
+            if (this.#pumpTimer) this.#pumpAll();
         };
     }
 

@@ -201,6 +201,14 @@ describe("raw ports", () => {
         expect(v86.received(1).split("\n")).toHaveLength(101);
     });
 
+    test("a buffer that the guest gives during a turn is filled before it waits for the next", async () => {
+        const { emulator, v86 } = await open();
+        emulator.ports.input(1, bytes("hello"));
+        vi.spyOn(v86.queue(4), "has_request").mockImplementation(() => v86.turns > 0);
+        v86.v86.yield_callback(1);
+        expect(v86.received(1)).toBe("hello");
+    });
+
     test("an idle guest is checked again without a turn of its CPU", async () => {
         const { emulator, v86 } = await open();
         emulator.ports.input(2, bytes("hello"));
