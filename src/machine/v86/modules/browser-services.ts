@@ -3,7 +3,7 @@ import { askWriter } from "../worker/writer-link";
 import { FULL_BUDGET, type ModuleServices } from "./machine-modules";
 import type { ModuleBudget, Offer } from "./module-set";
 import { listModules, readModule, type StoredModule } from "./module-store";
-import type { MadeModule, ModuleJob } from "./module-thread";
+import type { ModuleJobs } from "./module-thread";
 
 /** For a device with at most `SMALL_GIGABYTES` of memory: the system's module and about one more. */
 const SMALL_BUDGET: ModuleBudget = { bytes: 64e6, count: 24 };
@@ -12,16 +12,25 @@ const SMALL_GIGABYTES = 4;
 /** Only Chromium tells. */
 const { deviceMemory = Infinity } = navigator as { deviceMemory?: number };
 
-const inThread = (job: ModuleJob): Promise<MadeModule | undefined> => askWriter("module", job, []);
+/** Resolves to undefined if the work fails, and rejects if the thread does. */
+const inThread = <Kind extends keyof ModuleJobs>(
+    kind: Kind,
+    request: ModuleJobs[Kind]["request"],
+): Promise<ModuleJobs[Kind]["result"] | undefined> => askWriter("module", { kind, ...request }, []);
 
-const optimise = (module: WebAssembly.Module): Promise<unknown> =>
-    inThread({ module }).catch((thrown: unknown) => console.warn("A module was not optimised.", thrown));
+const warn = (thrown: unknown): undefined => void console.warn("A module was not compiled ahead of its use.", thrown);
 
-async function compile(bytes: Bytes): Promise<WebAssembly.Module> {
+/**
+ * Resolves when each region has machine code. A guest that had the module earlier would wait for each region's in turn,
+ * which takes longer than interpreting a first command.
+ */
+async function compileAhead(bytes: Bytes): Promise<{ module: WebAssembly.Module; optimised: Promise<void> }> {
     const module = await WebAssembly.compile(bytes);
-    void optimise(module);
-    return module;
+    const pace = (await inThread("compile", { module }).catch(warn)) ?? 0;
+    return { module, optimised: inThread("optimise", { module, pace }).catch(warn) };
 }
+
+const compile = async (bytes: Bytes): Promise<WebAssembly.Module> => (await compileAhead(bytes)).module;
 
 /** `ready`: the first load need not read it back, and works where nothing can be stored. */
 const offerOf = (stored: StoredModule, ready?: WebAssembly.Module): Offer => ({
@@ -38,11 +47,11 @@ export const browserServices: ModuleServices = {
     compile,
     stored: async () => (await listModules()).map(stored => offerOf(stored)),
     async link(recording) {
-        const made = await inThread({ recording });
+        const made = await inThread("link", { recording });
         if (!made) return undefined;
-        const module = await WebAssembly.compile(made.module);
+        const { module, optimised } = await compileAhead(made.module);
         // first, since it replaces regions that the engine has optimised by now
-        await optimise(module);
+        await optimised;
         return offerOf(made.stored, module);
     },
 };

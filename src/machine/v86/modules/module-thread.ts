@@ -1,15 +1,22 @@
-/** A thread that links one module, or has the engine optimise one. */
+/** A thread that links one module, or has the engine compile or optimise one. */
 import { toHex, type Bytes } from "../../../shared/bytes/bytes";
 import { link, WHILE_RUNNING } from "../../cpu/linking/link";
-import { optimise } from "../../cpu/linking/optimise";
+import { compileRegions, optimise } from "../../cpu/linking/optimise";
 import type { RecordedPage } from "../../cpu/linking/recorder";
 import { sha256 } from "../../image/digest";
 import { serveWriter } from "../worker/writer-link";
 import { storeModule, type StoredModule } from "./module-store";
 
-export type ModuleJob = { recording: RecordedPage[] } | { module: WebAssembly.Module };
+export interface ModuleJobs {
+    link: { request: { recording: RecordedPage[] }; result: MadeModule };
+    /** The result is the pace. */
+    compile: { request: { module: WebAssembly.Module }; result: number };
+    optimise: { request: { module: WebAssembly.Module; pace: number }; result: void };
+}
 
-export interface MadeModule {
+type ModuleJob = { [Kind in keyof ModuleJobs]: { kind: Kind } & ModuleJobs[Kind]["request"] }[keyof ModuleJobs];
+
+interface MadeModule {
     stored: StoredModule;
     module: Bytes;
 }
@@ -24,10 +31,11 @@ async function linkAndStore(recording: RecordedPage[]): Promise<MadeModule | und
     return { stored, module };
 }
 
-serveWriter(async (job: ModuleJob): Promise<MadeModule | undefined> => {
+serveWriter(async (job: ModuleJob): Promise<unknown> => {
     try {
-        if ("recording" in job) return await linkAndStore(job.recording);
-        await optimise(job.module);
+        if (job.kind === "link") return await linkAndStore(job.recording);
+        if (job.kind === "compile") return compileRegions(job.module);
+        await optimise(job.module, job.pace);
     } catch (thrown) {
         console.warn("The work on a linked module has failed.", thrown);
     }
