@@ -20,6 +20,7 @@ const allowed: Record<string, readonly string[]> = {
     "machine/guest": ["machine/docker", "machine/agent", "machine", "shared"],
     "sandbox/internet": ["shared"],
     "sandbox/relay": ["sandbox/internet", "machine/agent", "shared"],
+    "sandbox/pulls": ["sandbox/internet", "machine/guest", "machine/docker", "machine/agent", "machine", "shared"],
     "sandbox/network-faults": ["machine/docker", "machine/agent", "shared"],
     "sandbox/cluster-state": ["sandbox/network-faults", "machine/docker", "machine/agent", "shared"],
     "sandbox/inspector": ["machine/docker", "machine/agent", "shared"],
@@ -71,6 +72,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "image/licenses": ["image/builder", "image/store", "sandbox/internet", "machine", "shared/node", "shared"],
     "image/headless": [
+        "sandbox/pulls",
         "sandbox/relay",
         "image/store",
         "sandbox/internet",
@@ -317,6 +319,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "web/app": [
+        "sandbox/pulls",
         "sandbox/relay",
         "course/project",
         "course/links",

@@ -3,6 +3,7 @@
  * It starts, gives a connection to the guest's agent, and stops. All else is a capability that it may lack.
  */
 import { DrydockError } from "../shared/errors";
+import type { Bytes } from "../shared/bytes/bytes";
 import type { Duplex } from "../shared/bytes/duplex";
 import type { Readable } from "../shared/state/store";
 import type { ImageSource } from "./image/image";
@@ -135,10 +136,23 @@ export interface Tuning {
     statistics(): Promise<MachineStatistics>;
 }
 
+/** Bytes at the end of the guest's disk, beyond its file system. */
+export const STAGING_BYTES = 16 << 20;
+
+/** A way into the guest for much data. It reads its disk by DMA, several times as fast as it reads from its agent. */
+export interface Staging {
+    /**
+     * Until the next call, the guest reads `bytes` at the start of its disk's last STAGING_BYTES. Takes their buffer, and
+     * takes effect before anything that is sent to the agent afterwards. A checkpoint does not have them.
+     */
+    stage(bytes: Bytes): void;
+}
+
 export interface Capabilities {
     readonly checkpoints: Checkpoints;
     readonly clock: Clock;
     readonly tuning: Tuning;
+    readonly staging: Staging;
 }
 
 export interface Machine extends Readable<MachineState>, Partial<Capabilities> {

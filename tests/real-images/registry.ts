@@ -1,17 +1,14 @@
 /** A registry on loopback whose images hold the real programs in gzip layers, and nothing of Drydock. */
-import { createReadStream, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import type { RequestListener } from "node:http";
-import { tmpdir } from "node:os";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { openPullThrough } from "../../src/hosting/mirror/pull-through";
-import { listen } from "../../src/hosting/server/listen";
-import { blobOf, CONFIG_TYPE, digestOf, writeBlob, type Descriptor } from "../../src/image/builder/formats/oci-folder";
+import { blobOf, digestOf, writeBlob, type Descriptor } from "../../src/image/builder/formats/oci-folder";
 import { requirePip } from "../../src/image/builder/stage-runner/host-packages";
 import { run } from "../../src/image/builder/stage-runner/program";
 import { defineStage, type StageContext } from "../../src/image/builder/stage-runner/stage";
 import { debianRoot, quietWorkshop } from "../sandboxes/image";
 import { realPrograms, type RealName, type RealProgram } from "./programs";
+import { serveImages, type ServedLayer } from "./serve-images";
 
 const SYSTEM = ["base-files", "bash", "coreutils", "dash", "grep", "sed", "libc-bin"];
 const UNUSED = [
@@ -23,7 +20,6 @@ const UNUSED = [
     "*.a",
     "__pycache__/*.opt-*",
 ];
-const MANIFEST_TYPE = "application/vnd.oci.image.manifest.v1+json";
 
 interface Layer {
     descriptor: Descriptor;
@@ -88,48 +84,15 @@ const programLayer = (name: string, { conda, wheel, without = [] }: RealProgram)
 
 /** Has `real/NAME:latest` for each name, and a mirror in front of it. `unpacked`: the bytes of each image. */
 export async function startRealRegistry(names: readonly RealName[]) {
-    const files = new Map<string, string | Buffer>();
+    const images: Record<string, ServedLayer[]> = {};
     const unpacked: Partial<Record<RealName, number>> = {};
     for (const name of names) {
         const layers = [await systemLayer(), await programLayer(name, realPrograms[name])].map(folder => {
             const layer = JSON.parse(readFileSync(join(folder, "layer.json"), "utf8")) as Layer;
-            files.set(layer.descriptor.digest, blobOf(folder, layer.descriptor.digest));
-            return layer;
+            return { ...layer, blob: blobOf(folder, layer.descriptor.digest) };
         });
-        const json = (value: object) => {
-            const bytes = Buffer.from(JSON.stringify(value));
-            files.set(digestOf(bytes), bytes);
-            return bytes;
-        };
-        const config = json({
-            os: "linux",
-            architecture: "amd64",
-            config: { Env: ["PATH=/opt/env/bin:/usr/bin"] },
-            rootfs: { type: "layers", diff_ids: layers.map(({ diffId }) => diffId) },
-        });
-        const manifest = json({
-            schemaVersion: 2,
-            mediaType: MANIFEST_TYPE,
-            config: { mediaType: CONFIG_TYPE, digest: digestOf(config), size: config.length },
-            layers: layers.map(({ descriptor }) => descriptor),
-        });
-        files.set(`/v2/real/${name}/manifests/latest`, manifest);
+        images[name] = layers;
         unpacked[name] = layers.reduce((sum, { bytes }) => sum + bytes, 0);
     }
-    files.set("/v2/", Buffer.from("{}"));
-    const respond: RequestListener = ({ url }, response) => {
-        const file = files.get(/sha256:\w+$/.exec(url!)?.[0] ?? url!);
-        if (typeof file === "string") createReadStream(file).pipe(response);
-        else response.writeHead(file ? 200 : 404, { "Content-Type": MANIFEST_TYPE }).end(file);
-    };
-    const server = await listen(respond, 0, "127.0.0.1");
-    const folder = mkdtempSync(join(tmpdir(), "drydock-real-"));
-    const upstreams = { images: { url: `http://127.0.0.1:${server.port}/` } };
-    const mirror = await openPullThrough({ upstreams, folder, limit: 2 ** 32, tell: console.error });
-    async function close() {
-        mirror.close();
-        await server.close();
-        rmSync(folder, { recursive: true });
-    }
-    return { url: upstreams.images.url, mirror, unpacked, close };
+    return { ...(await serveImages(images)), unpacked };
 }

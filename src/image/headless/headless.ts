@@ -9,6 +9,7 @@ import type { Internet } from "../../sandbox/internet/internet";
 import type { Mirror } from "../../sandbox/internet/mirror/mirror";
 import { withDefaultIndexes } from "../../sandbox/internet/default-indexes/with-default-indexes";
 import { withMirror } from "../../sandbox/internet/mirror/with-mirror";
+import { withUnpackedPulls } from "../../sandbox/pulls/with-unpacked-pulls";
 import { GuestRelay } from "../../sandbox/relay/guest-relay";
 import type { Relay } from "../../sandbox/relay/relay";
 import { createNodeMachine } from "../../machine/emulator/node/start";
@@ -85,24 +86,20 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         (native
             ? new NativeMachine({ image, disks: stagesFolder() })
             : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } }));
+    const mirrored = withMirror(internet, mirror, {
+        onServer,
+        standIns: new Store(standIns && !mirrorBefore),
+        isFirst: () => mirrorBefore === "catalogue",
+        anyRegistry: () => connections.isOn,
+    });
     try {
-        const guest = await openGuest(machine, {
-            internet: connections.watch(
-                withDefaultIndexes(
-                    watch(
-                        withMirror(internet, mirror, {
-                            onServer,
-                            standIns: new Store(standIns && !mirrorBefore),
-                            isFirst: () => mirrorBefore === "catalogue",
-                            anyRegistry: () => connections.isOn,
-                        }),
-                    ),
-                ),
-            ),
+        const opening: Promise<Guest> = openGuest(machine, {
+            internet: withUnpackedPulls(connections.watch(withDefaultIndexes(watch(mirrored))), () => opening),
             signal,
             page,
             setClock,
         });
+        const guest = await opening;
         connections.attach(guest.agent.connections);
         await connections.applied;
         await guest.machine.tuning?.loadModules([]);

@@ -38,6 +38,8 @@ export type ToWorker =
     | { kind: "port-consumed"; port: PortNumber; count: number }
     | { kind: "statistics"; request: number }
     | { kind: "prefetch" }
+    /** Moved. */
+    | { kind: "stage"; bytes: Bytes }
     | { kind: "load-modules"; request: number; images: readonly string[] }
     | { kind: "take-recording"; request: number }
     | { kind: "skip-time"; milliseconds: number }

@@ -1,4 +1,5 @@
 /** A machine that lives in another thread, whatever kind of thread that is. */
+import type { Bytes } from "../../shared/bytes/bytes";
 import type { Duplex } from "../../shared/bytes/duplex";
 import type { DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
@@ -16,7 +17,7 @@ import {
 } from "../errors";
 import type { KeptPoint, PointLabel } from "../checkpoints";
 import type { RecordedPage } from "../cpu/linking/recorder";
-import type { Checkpoints, Clock, MachineOptions, MachineState, MachineStatistics, Tuning } from "../machine";
+import type { Checkpoints, Clock, MachineOptions, MachineState, MachineStatistics, Staging, Tuning } from "../machine";
 import type { FromWorker, PortNumber, SavedMachine, ToWorker } from "./protocol";
 import { RemotePort } from "./remote-port";
 import { fromWireError } from "../wire-error";
@@ -45,6 +46,7 @@ export class RemoteMachine implements EmulatedMachine {
     readonly checkpoints: Checkpoints = this;
     readonly clock: Clock = this;
     readonly tuning: Tuning = this;
+    readonly staging: Staging = this;
     #options: MachineOptions;
     #open: () => WorkerLink;
     #link: WorkerLink | undefined;
@@ -129,6 +131,10 @@ export class RemoteMachine implements EmulatedMachine {
         const answer = await this.#request(request => ({ kind: "take-recording", request }));
         if (answer.kind !== "recording") throw workerDied(new Error(`"${answer.kind}" in answer to "take-recording"`));
         return answer.recording;
+    }
+
+    stage(bytes: Bytes): void {
+        this.#post({ kind: "stage", bytes }, [bytes.buffer]);
     }
 
     skipTime(milliseconds: number): void {

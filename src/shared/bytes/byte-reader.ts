@@ -14,18 +14,24 @@ export class ByteReader {
     /** Exactly `length` bytes in a buffer of their own. Rejects if the stream ends before. */
     async read(length: number): Promise<Bytes> {
         const parts: Bytes[] = [];
+        for await (const part of this.pieces(length)) parts.push(part);
+        return concatBytes(parts);
+    }
+
+    /** `length` bytes, or all that are left, as views of the stream's chunks. Rejects as `read` does. */
+    async *pieces(length = Infinity): AsyncGenerator<Bytes> {
         for (let missing = length; missing > 0;) {
             if (this.#rest.length === 0) {
                 const { done, value } = await this.#reader.read();
+                if (done && length === Infinity) return;
                 if (done) throw new Error("The server closed the connection.");
                 this.#rest = value;
             }
             const part = this.#rest.subarray(0, missing);
             this.#rest = this.#rest.subarray(part.length);
-            parts.push(part);
             missing -= part.length;
+            yield part;
         }
-        return concatBytes(parts);
     }
 
     /** Without the white space at its end. A line of more than `longest` bytes comes in pieces. Rejects as `read` does. */

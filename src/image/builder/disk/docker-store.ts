@@ -1,21 +1,28 @@
-/**
- * Writes images into the engine's store as a pull would leave them, so that no engine has to run during a build. This is
- * the private format of Docker 26 to 28 with overlay2: after an upgrade of the engine, run tests/machine/preloaded-layers.test.ts.
- */
+/** Writes images into the engine's store as a pull would leave them, so that no engine has to run during a build. */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
+import {
+    blobRecordOf,
+    chainIdOf,
+    describeLayer,
+    digestPath,
+    ENGINE_HOME,
+    ENGINE_RECORDS as RECORDS,
+    hexDigestOf,
+    LAYER_FOLDERS,
+    OPAQUE,
+    OPAQUE_XATTR,
+    recordFolderOf,
+    WHITEOUT,
+    type StoredLayer,
+} from "../../../machine/docker/layer-store";
+import { TarSplit } from "../../../machine/docker/tar-split";
 import { canonicalImage } from "../../../shared/domain/image-reference";
 import { messageOf } from "../../../shared/errors";
 import { decompress } from "../formats/compression";
-import { OPAQUE, WHITEOUT } from "../tree/layers";
 import { readTar, unpack, type ReadEntry, type TarEntry } from "../tree/tar";
 import { Tree } from "../tree/tree";
 import { inodeBytes } from "./ext4-layout";
-import { tarSplit } from "./tar-split";
-
-const HOME = "/var/lib/docker";
-const FILES = `${HOME}/overlay2`;
-const RECORDS = `${HOME}/image/overlay2`;
 
 export interface StoreImage {
     /** "python:3.13-slim" */
@@ -29,24 +36,18 @@ export interface StoreImage {
     layers: readonly { digest: string; diffId: string; read: () => Promise<Buffer> }[];
 }
 
-interface StoredLayer {
-    chainId: string;
-    cacheId: string;
-    /** Short names of it and of those below it, for a mount's options. */
-    links: string[];
+interface SizedLayer extends StoredLayer {
     /** Including those below it. */
     bytes: number;
 }
 
-const sha256 = (content: Buffer | string): string => createHash("sha256").update(content).digest("hex");
-/** "sha256/HEX" */
-const asPath = (digest: string): string => digest.replace(":", "/");
+const sha256 = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
 
 /** The builder cannot unpack a layer, although the engine may. The layers below it are in the store. */
 export class UnfitLayer extends Error {}
 
 export class DockerStore {
-    readonly #layers = new Map<string, StoredLayer>();
+    readonly #layers = new Map<string, SizedLayer>();
     /** By a layer's diff id: the blobs that it is known as. */
     readonly #sources = new Map<string, Set<string>>();
     readonly #names: Record<string, Record<string, string>> = {};
@@ -56,16 +57,16 @@ export class DockerStore {
         private readonly disk: Tree,
         private readonly store: (layer: Tree) => Promise<void>,
     ) {
-        for (const path of [HOME, FILES]) disk.mkdir(path, { mode: 0o710 });
+        for (const path of [ENGINE_HOME, LAYER_FOLDERS]) disk.mkdir(path, { mode: 0o710 });
         const secluded = ["..", ".", "layerdb", "imagedb", "distribution"].map(name => posix.join(RECORDS, name));
-        for (const path of [...secluded, `${FILES}/l`]) disk.mkdir(path, { mode: 0o700 });
+        for (const path of [...secluded, `${LAYER_FOLDERS}/l`]) disk.mkdir(path, { mode: 0o700 });
     }
 
     /** The engine will list it. Resolves to its id and its size. */
     async addImage(image: StoreImage): Promise<{ id: string; bytes: number }> {
         const bytes = await this.addLayers(image);
         const id = `sha256:${sha256(image.configuration)}`;
-        this.disk.write(`${RECORDS}/imagedb/content/${asPath(id)}`, image.configuration, { mode: 0o600 });
+        this.disk.write(`${RECORDS}/imagedb/content/${digestPath(id)}`, image.configuration, { mode: 0o600 });
         const name = image.ref.slice(0, image.ref.lastIndexOf(":"));
         this.#names[name] = { ...this.#names[name], [image.ref]: id, [`${name}@${image.digest}`]: id };
         this.disk.write(`${RECORDS}/repositories.json`, JSON.stringify({ Repositories: this.#names }), { mode: 0o600 });
@@ -77,9 +78,9 @@ export class DockerStore {
      * when its last reference goes, never at its start. Resolves to their size.
      */
     async addLayers({ repository, layers }: StoreImage): Promise<number> {
-        let below: StoredLayer | undefined;
+        let below: SizedLayer | undefined;
         for (const layer of layers) {
-            const chainId = below ? `sha256:${sha256(`${below.chainId} ${layer.diffId}`)}` : layer.diffId;
+            const chainId = chainIdOf(layer.diffId, below?.chainId);
             below = this.#layers.get(chainId) ?? (await this.#unpack(layer, chainId, below));
             this.#layers.set(chainId, below);
             this.#noteSource(layer, repository);
@@ -87,39 +88,27 @@ export class DockerStore {
         return below?.bytes ?? 0;
     }
 
-    async #unpack(layer: StoreImage["layers"][number], chainId: string, below?: StoredLayer): Promise<StoredLayer> {
+    async #unpack(layer: StoreImage["layers"][number], chainId: string, below?: SizedLayer): Promise<SizedLayer> {
         const { archive, entries, files } = await readLayer(layer).catch((thrown: unknown) => {
             throw new UnfitLayer(messageOf(thrown), { cause: thrown });
         });
         const bytes = sizeOf(files);
-        const split = await tarSplit(archive, entries);
+        const tarSplit = await splitTar(archive, entries);
         await this.store(files);
 
-        // the engine draws both at random
-        const cacheId = sha256(`files of ${chainId}`);
-        const link = cacheId
-            .slice(0, 26)
-            .toUpperCase()
-            .replace(/[0189]/g, digit => "WXYZ"["0189".indexOf(digit)]!);
+        const cacheId = hexDigestOf(`files of ${chainId}`);
+        const { folder, record, links } = describeLayer({ diffId: layer.diffId, cacheId, bytes, tarSplit }, below);
         const { disk } = this;
-        const folder = `${FILES}/${cacheId}`;
-        disk.mkdir(folder, { mode: 0o710 });
-        disk.put(`${folder}/diff`, files.root);
-        disk.write(`${folder}/link`, link);
-        disk.symlink(`${FILES}/l/${link}`, `../${cacheId}/diff`);
-        const record = `${RECORDS}/layerdb/${asPath(chainId)}`;
-        disk.mkdir(record, { mode: 0o700 });
-        disk.write(`${record}/cache-id`, cacheId);
-        disk.write(`${record}/diff`, layer.diffId);
-        disk.write(`${record}/size`, String(bytes));
-        disk.write(`${record}/tar-split.json.gz`, split);
-        if (below) {
-            disk.write(`${record}/parent`, below.chainId);
-            disk.write(`${folder}/lower`, below.links.map(one => `l/${one}`).join(":"));
-            disk.mkdir(`${folder}/work`, { mode: 0o700 });
-            disk.write(`${FILES}/${below.cacheId}/committed`, "", { mode: 0o600 });
-        }
-        return { chainId, cacheId, links: [link, ...(below?.links ?? [])], bytes: bytes + (below?.bytes ?? 0) };
+        const writeFolder = (path: string, mode: number, contents: typeof folder): void => {
+            disk.mkdir(path, { mode });
+            for (const [name, content] of Object.entries(contents)) disk.write(`${path}/${name}`, Buffer.from(content));
+        };
+        writeFolder(`${LAYER_FOLDERS}/${cacheId}`, 0o710, folder);
+        writeFolder(recordFolderOf(chainId), 0o700, record);
+        disk.put(`${LAYER_FOLDERS}/${cacheId}/diff`, files.root);
+        disk.symlink(`${LAYER_FOLDERS}/l/${links[0]}`, `../${cacheId}/diff`);
+        if (below) disk.mkdir(`${LAYER_FOLDERS}/${cacheId}/work`, { mode: 0o700 });
+        return { chainId, cacheId, links, bytes: bytes + (below?.bytes ?? 0) };
     }
 
     /** By these records a pull knows that it has a blob already, and a push that it can mount one. */
@@ -133,8 +122,11 @@ export class DockerStore {
             }),
         );
         this.#sources.set(diffId, sources);
-        this.disk.write(`${RECORDS}/distribution/diffid-by-digest/${asPath(digest)}`, diffId);
-        this.disk.write(`${RECORDS}/distribution/v2metadata-by-diffid/${asPath(diffId)}`, `[${[...sources].join()}]`);
+        this.disk.write(blobRecordOf(digest), diffId);
+        this.disk.write(
+            `${RECORDS}/distribution/v2metadata-by-diffid/${digestPath(diffId)}`,
+            `[${[...sources].join()}]`,
+        );
     }
 }
 
@@ -154,6 +146,18 @@ async function readLayer({
     return { archive, entries, files };
 }
 
+export async function splitTar(archive: Buffer, entries: readonly ReadEntry[]): Promise<Uint8Array> {
+    const split = await TarSplit.create();
+    let done = 0;
+    for (const { name, offset, size } of entries) {
+        split.addSegment(archive.subarray(done, offset));
+        split.addContent(archive.subarray(offset, (done = offset + size)));
+        split.endEntry(name, size);
+    }
+    split.addSegment(archive.subarray(done));
+    return split.finish();
+}
+
 /** With whiteouts as overlayfs has them. */
 function overlayFiles(entries: readonly TarEntry[]): Tree {
     const tree = unpack(entries);
@@ -162,7 +166,7 @@ function overlayFiles(entries: readonly TarEntry[]): Tree {
         if (!base.startsWith(WHITEOUT)) continue;
         tree.unlink(path);
         const whiteout = { kind: "character", major: 0, minor: 0, mode: 0, uid: node.uid, gid: node.gid } as const;
-        if (base === OPAQUE) tree.mkdir(dir, { xattrs: { "trusted.overlay.opaque": Buffer.from("y") } });
+        if (base === OPAQUE) tree.mkdir(dir, { xattrs: { [OPAQUE_XATTR]: Buffer.from("y") } });
         else tree.put(posix.join(dir, base.slice(WHITEOUT.length)), whiteout);
     }
     return tree;

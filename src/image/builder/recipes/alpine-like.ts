@@ -4,12 +4,12 @@
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { OPAQUE } from "../../../machine/docker/layer-store";
 import { readDeb } from "../formats/deb-file";
 import { copyFiles } from "../hub/copy";
 import { explainMissingCommands, STUBS } from "../hub/missing-commands";
 import { appletsOf } from "../stages/busybox";
 import { HUB } from "../stages/container-image";
-import { OPAQUE } from "../tree/layers";
 import { unpack } from "../tree/tar";
 import type { Build, PlanRecipe } from "./recipe";
 

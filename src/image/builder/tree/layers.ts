@@ -1,14 +1,10 @@
 /** The layers of container images: what one tree changes in another, with OCI's whiteouts for what it removes. */
 import { posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { OPAQUE, WHITEOUT } from "../../../machine/docker/layer-store";
 import { childrenOf, copyNode, fileNode, folderNode, type FolderNode, type TreeNode } from "./node";
 import type { TarEntry } from "./tar";
 import type { Tree } from "./tree";
-
-/** In front of the name of what a layer removes. */
-export const WHITEOUT = ".wh.";
-/** In a folder whose content in lower layers is hidden. */
-export const OPAQUE = ".wh..wh..opq";
 
 /** Times do not count, nor does a folder's content. */
 function isSame(one: TreeNode, other: TreeNode): boolean {

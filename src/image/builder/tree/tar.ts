@@ -2,6 +2,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { Header } from "tar/header";
+import { TAR_BLOCK, TarHeaders, tarPadding, type TarHeader } from "../../../shared/bytes/tar-headers";
 import { copyNode, fileNode, folderNode, type Attributes, type TreeNode } from "./node";
 import { Tree } from "./tree";
 
@@ -20,7 +21,6 @@ export interface ReadEntry extends TarEntry {
     size: number;
 }
 
-const BLOCK = 512;
 const XATTR = "SCHILY.xattr.";
 /** Bytes for a name in a header. */
 const NAME_BYTES = 100;
@@ -33,69 +33,45 @@ const TYPES = {
     fifo: "FIFO",
 } as const;
 
-const padding = (size: number): number => -size & (BLOCK - 1);
 const absolute = (name: string): string => posix.resolve("/", name);
 
 /** The files' bytes are views of `archive`. Throws if it is damaged or ends early. */
 export function readTar(archive: Buffer): ReadEntry[] {
     const entries: ReadEntry[] = [];
     const byPath = new Map<string, TreeNode>();
-    let extended = new Map<string, Buffer>();
+    const headers = new TarHeaders();
     for (let at = 0; at < archive.length;) {
-        // with its long name: the library takes a file for a folder if the shortened name ends with a slash
-        const header = new Header(archive, at, { path: extended.get("path")?.toString() });
-        if (header.nullBlock) break;
-        // the library reads these from POSIX headers only, not from GNU's
-        header.devmaj = parseInt(archive.toString("latin1", at + 329, at + 337), 8) || 0;
-        header.devmin = parseInt(archive.toString("latin1", at + 337, at + 345), 8) || 0;
-        const [offset, size] = [at + BLOCK, header.size ?? 0];
-        if (!header.cksumValid || offset + size > archive.length) throw new Error(`the tar is damaged at byte ${at}`);
+        const offset = at + TAR_BLOCK;
+        const header = headers.next(archive.subarray(at, offset));
+        if (!header) break;
+        const { size } = header;
+        if (offset + size > archive.length) throw new Error(`the tar is damaged at byte ${at}`);
         const data = archive.subarray(offset, offset + size);
-        at = offset + size + padding(size);
-        const { type } = header;
-        if (type === "ExtendedHeader") extended = new Map([...extended, ...paxRecords(data)]);
-        else if (type === "NextFileHasLongPath") extended.set("path", data.subarray(0, -1));
-        else if (type === "NextFileHasLongLinkpath") extended.set("linkpath", data.subarray(0, -1));
-        else if (type !== "GlobalExtendedHeader") {
-            const name = extended.get("path")?.toString() ?? header.path!;
-            const target = extended.get("linkpath")?.toString() ?? header.linkpath ?? "";
-            const node = type === "Link" ? byPath.get(absolute(target)) : nodeOf(header, extended, data, target);
-            if (!node) throw new Error(`the tar's entry ${name} is a link to nothing, or of the unknown type ${type}`);
+        at = offset + size + tarPadding(size);
+        if (header.kind === "extension") header.read(data);
+        else {
+            const { name } = header;
+            const node = nodeOf(header, data) ?? byPath.get(absolute(header.target));
+            if (!node) throw new Error(`the tar's entry ${name} is a link to nothing`);
             byPath.set(absolute(name), node);
             entries.push({ path: absolute(name), node, name, offset, size });
-            extended = new Map();
         }
     }
     return entries;
 }
 
-function nodeOf(header: Header, extended: Map<string, Buffer>, data: Buffer, target: string): TreeNode | undefined {
-    const xattrs = [...extended].flatMap(([key, value]) =>
-        key.startsWith(XATTR) ? [[key.slice(XATTR.length), value] as const] : [],
-    );
+/** undefined for a hard link. */
+function nodeOf(header: TarHeader, data: Buffer): TreeNode | undefined {
+    const { kind, mode, uid, gid, mtime, target, major, minor } = header;
+    const xattrs = Object.entries(header.xattrs).map(([key, value]) => [key, Buffer.from(value)] as const);
     const attributes: Attributes = {
-        mode: (header.mode ?? 0) & 0o7777,
-        uid: header.uid ?? 0,
-        gid: header.gid ?? 0,
-        mtime: Math.floor((header.mtime?.getTime() ?? 0) / 1000),
+        ...{ mode, uid, gid, mtime },
         ...(xattrs.length > 0 && { xattrs: Object.fromEntries(xattrs) }),
     };
-    const kind = (Object.keys(TYPES) as TreeNode["kind"][]).find(one => TYPES[one] === header.type);
+    if (kind === "hard link") return undefined;
     if (kind === "file") return fileNode(data, attributes);
     if (kind === "folder") return folderNode(attributes);
-    if (kind === "link") return { ...attributes, kind, target };
-    return kind && { ...attributes, kind, major: header.devmaj ?? 0, minor: header.devmin ?? 0 };
-}
-
-/** Each is "LENGTH KEY=VALUE\n", and a value may be binary. */
-function* paxRecords(data: Buffer): Generator<[string, Buffer]> {
-    for (let at = 0; at < data.length;) {
-        const [space, equals] = [data.indexOf(" ", at), data.indexOf("=", at)];
-        const end = at + Number(data.toString("latin1", at, space));
-        if (!(at < space && space < equals && equals < end)) throw new Error("the tar has a damaged extended header");
-        yield [data.toString("utf8", space + 1, equals), data.subarray(equals + 1, end - 1)];
-        at = end;
-    }
+    return kind === "link" ? { ...attributes, kind, target } : { ...attributes, kind, major, minor };
 }
 
 function paxRecord(key: string, value: Buffer): Buffer {
@@ -116,9 +92,9 @@ export interface TarOptions {
 export function tarPieces(entries: Iterable<TarEntry>, { mtime, prefix = "" }: TarOptions = {}): Buffer[] {
     const pieces: Buffer[] = [];
     const add = (fields: ConstructorParameters<typeof Header>[0] & object, data: Buffer = Buffer.alloc(0)): void => {
-        const block = Buffer.alloc(BLOCK);
+        const block = Buffer.alloc(TAR_BLOCK);
         new Header({ mode: 0o644, uid: 0, gid: 0, mtime: new Date(0), ...fields, size: data.length }).encode(block);
-        pieces.push(block, ...(data.length > 0 ? [data, Buffer.alloc(padding(data.length))] : []));
+        pieces.push(block, ...(data.length > 0 ? [data, Buffer.alloc(tarPadding(data.length))] : []));
     };
     /** The header's own field is too short for it, or must be ASCII. GNU's form, because dpkg reads no other. */
     const fit = (text: string, type: "NextFileHasLongPath" | "NextFileHasLongLinkpath"): string => {
@@ -146,7 +122,7 @@ export function tarPieces(entries: Iterable<TarEntry>, { mtime, prefix = "" }: T
         };
         add(fields, node.kind === "file" && first === undefined ? node.data : undefined);
     }
-    return [...pieces, Buffer.alloc(2 * BLOCK)];
+    return [...pieces, Buffer.alloc(2 * TAR_BLOCK)];
 }
 
 export const writeTar = (entries: Iterable<TarEntry>, options?: TarOptions): Buffer =>

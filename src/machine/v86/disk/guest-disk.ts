@@ -2,6 +2,7 @@
 import type { V86Disk } from "../v86";
 import type { ChunkStore } from "./chunk-store";
 import type { LeftOut } from "../../image/left-out";
+import { STAGING_BYTES } from "../../machine";
 import { Overlay, SECTOR_BYTES } from "./overlay";
 
 /** Chunks to read ahead when the guest reads sequentially. */
@@ -18,6 +19,8 @@ export class GuestDisk implements V86Disk {
     readonly byteLength: number;
     onload: ((event: object) => void) | undefined;
     onprogress: ((event: object) => void) | undefined;
+    /** What the guest reads beyond the image's disk. */
+    staged: Uint8Array = new Uint8Array(0);
     #chunks: ChunkStore;
     #onFailure: (thrown: unknown) => void;
     /** Set while a write waits for the data below its edges; anything later waits behind it. */
@@ -41,7 +44,7 @@ export class GuestDisk implements V86Disk {
         this.#chunks = chunks;
         this.#leftOut = leftOut;
         this.#onFailure = onFailure;
-        this.byteLength = chunks.table.diskBytes;
+        this.byteLength = chunks.table.diskBytes + STAGING_BYTES;
     }
 
     load(): void {
@@ -49,6 +52,17 @@ export class GuestDisk implements V86Disk {
     }
 
     get(start: number, length: number, done: Done, options?: { signal?: AbortSignal }): void {
+        const { diskBytes } = this.#chunks.table;
+        if (start >= 0 && start + length > diskBytes && start + length <= this.byteLength) {
+            const bytes = new Uint8Array(length);
+            copyChunk(bytes, start, this.staged, diskBytes);
+            if (start >= diskBytes) return done(bytes);
+            const finish: Done = stored => {
+                bytes.set(stored);
+                done(bytes);
+            };
+            return this.get(start, diskBytes - start, finish, options);
+        }
         if (!this.#has(start, length) || this.#reads >= PENDING_READ_LIMIT) return done(new Uint8Array(0));
         const here = this.#pendingWrite ? undefined : this.get_from_cache(start, length);
         if (here) {
@@ -74,7 +88,7 @@ export class GuestDisk implements V86Disk {
 
     /** Returns what is available without waiting. */
     get_from_cache(start: number, length: number): Uint8Array | undefined {
-        if (this.#pendingWrite) return undefined;
+        if (this.#pendingWrite || !this.#has(start, length)) return undefined;
         const { chunkBytes } = this.#chunks.table;
         const first = Math.floor(start / chunkBytes);
         const last = Math.floor((start + length - 1) / chunkBytes);
@@ -136,7 +150,7 @@ export class GuestDisk implements V86Disk {
 
     /** v86 checks a command's range, but the guest can change the registers before the transfer starts. */
     #has(start: number, length: number): boolean {
-        return start >= 0 && length >= 0 && start + length <= this.byteLength;
+        return start >= 0 && length >= 0 && start + length <= this.#chunks.table.diskBytes;
     }
 
     async #read(start: number, length: number): Promise<Uint8Array> {

@@ -128,6 +128,9 @@ export class WorkerMachine {
             case "prefetch":
                 this.#prefetch();
                 break;
+            case "stage":
+                if (this.#disk) this.#disk.staged = message.bytes;
+                break;
             case "load-modules":
                 void Promise.resolve(this.#modules?.load(message.images)).then(() =>
                     this.#scope.post({ kind: "modules-loaded", request: message.request }),

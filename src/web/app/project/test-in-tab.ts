@@ -4,8 +4,9 @@ import { RequestWatch } from "../../../course/project/request-watch";
 import type { ShownRun } from "../../../course/project/results";
 import { runRubric, type RubricOptions } from "../../../course/project/run-rubric";
 import type { ProjectFiles } from "../../../course/project/submitted-files";
-import { openGuest } from "../../../machine/guest/guest";
+import { openGuest, type Guest } from "../../../machine/guest/guest";
 import { renamePreloadedImages } from "../../../machine/guest/preloaded-images";
+import { withUnpackedPulls } from "../../../sandbox/pulls/with-unpacked-pulls";
 import { abortable } from "../../../shared/async/abort";
 import type { Stop } from "../../../shared/async/lifetime";
 import type { GuestServices } from "../page/guest-services";
@@ -27,7 +28,12 @@ export async function testInTab(
     let detach: Stop | undefined;
     const machine = opening.createMachine(needsOf(project));
     try {
-        const guest = await openGuest(machine, { internet: connections.watch(requests.watch(internet)), signal });
+        const watched = connections.watch(requests.watch(internet));
+        const opened: Promise<Guest> = openGuest(machine, {
+            internet: withUnpackedPulls(watched, () => opened),
+            signal,
+        });
+        const guest = await opened;
         detach = connections.attach(guest.agent.connections);
         await connections.applied;
         await machine.tuning?.loadModules(project.requires.images);

@@ -24,6 +24,7 @@ import { ROLE_PROBES } from "../../../course/format/cluster-setup/registry";
 import { usesCompose } from "../../../course/format/requirements/uses-compose";
 import type { MachineNeeds } from "../../../course/format/lesson-address";
 import { ownPythonHost } from "../../../sandbox/internet/own-host";
+import { withUnpackedPulls } from "../../../sandbox/pulls/with-unpacked-pulls";
 import type { GuestPorts } from "../../../sandbox/preview/ask";
 import type { PreviewBridge } from "../../../sandbox/preview/bridge";
 import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../../ui/sandbox";
@@ -230,7 +231,7 @@ export class Session implements Sandbox {
                 isOutdated: machine.state.kind === "running" && machine.state.isOutdated === true,
             });
             const { network } = this.#options;
-            const { internet } = network;
+            const internet = network.internet && withUnpackedPulls(network.internet, () => this.guest);
             const setClock = clockSetterFor(definitionOf(this.#lesson.lesson.engine.state.lesson.cluster));
             const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });
             lifetime.add(guest.close);

@@ -1,7 +1,7 @@
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { DockerStore, UnfitLayer } from "../../../../../src/image/builder/disk/docker-store";
-import { crc64, tarSplit } from "../../../../../src/image/builder/disk/tar-split";
+import { DockerStore, splitTar, UnfitLayer } from "../../../../../src/image/builder/disk/docker-store";
+import { TarSplit } from "../../../../../src/machine/docker/tar-split";
 import { digestOf } from "../../../../../src/image/builder/formats/oci-folder";
 import { entriesOf, readTar, writeTar } from "../../../../../src/image/builder/tree/tar";
 import { Tree } from "../../../../../src/image/builder/tree/tree";
@@ -26,14 +26,18 @@ const image = (name: string, layers: (typeof base)[]) => ({
     layers,
 });
 
-test("the checksum is CRC-64/GO-ISO", () => {
-    expect(crc64(Buffer.from("123456789")).toString("hex")).toBe("b90956c775a41001");
+test("the checksum is CRC-64/GO-ISO", async () => {
+    const split = await TarSplit.create();
+    split.addContent(Buffer.from("123456789"));
+    split.endEntry("digits", 9);
+    const { payload } = JSON.parse(gunzipSync(split.finish()).toString());
+    expect(Buffer.from(payload, "base64").toString("hex")).toBe("b90956c775a41001");
 });
 
 test("the archive can be put together again from the record and the files", async () => {
     const tree = sampleTree();
     const archive = writeTar(entriesOf(tree));
-    const lines = gunzipSync(await tarSplit(archive, readTar(archive)))
+    const lines = gunzipSync(await splitTar(archive, readTar(archive)))
         .toString()
         .trimEnd()
         .split("\n");

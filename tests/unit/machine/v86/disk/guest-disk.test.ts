@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
+import { STAGING_BYTES } from "../../../../../src/machine/machine";
 import { ChunkStore } from "../../../../../src/machine/v86/disk/chunk-store";
 import { GuestDisk } from "../../../../../src/machine/v86/disk/guest-disk";
 import { LeftOut } from "../../../../../src/machine/image/left-out";
@@ -24,9 +25,21 @@ function open(image: FakeImage, memoryLimit?: number) {
 }
 
 describe("guest disk", () => {
-    test("has the image's size and tells v86 when it is loaded", async () => {
+    test("what is staged is read behind the image, and is no part of what the guest has written", async () => {
         const { disk } = open(fakeImage(5));
-        expect(disk.byteLength).toBe(5 * CHUNK_BYTES);
+        const end = 5 * CHUNK_BYTES;
+        const read = (start: number) => new Promise<Uint8Array>(resolve => disk.get(start, 1024, resolve));
+        disk.set(end - 512, new Uint8Array(512).fill(1), () => undefined);
+        disk.set(end, new Uint8Array(512).fill(2), () => undefined);
+        disk.staged = new Uint8Array(512).fill(3);
+        expect([...(await read(end - 512))]).toEqual([...Array(512).fill(1), ...Array(512).fill(3)]);
+        expect([...(await read(end))]).toEqual([...Array(512).fill(3), ...Array(512).fill(0)]);
+        expect(disk.overlay.writtenBytes).toBe(512);
+    });
+
+    test("has the image's size with room for staging, and tells v86 when it is loaded", async () => {
+        const { disk } = open(fakeImage(5));
+        expect(disk.byteLength).toBe(5 * CHUNK_BYTES + STAGING_BYTES);
         await new Promise<void>(resolve => {
             disk.onload = () => resolve();
             disk.load();
