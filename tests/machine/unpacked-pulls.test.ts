@@ -1,4 +1,5 @@
 /** Layers that the page unpacks, compared with what the engine makes of the same image. */
+// @module-tag slow
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { digestOf } from "../../src/image/builder/formats/oci-folder";
+import { compressZstd } from "../../src/image/builder/formats/zstd-threads";
 import { layerBetween } from "../../src/image/builder/tree/layers";
 import { fileNode } from "../../src/image/builder/tree/node";
 import { entriesOf, writeTar, type TarEntry } from "../../src/image/builder/tree/tar";
@@ -34,9 +36,12 @@ const changes = layerOf([
     ...layerBetween(sampleTree(), upper),
     ...["/opaque/.wh..wh..opq", "/opaque/shown"].map(path => ({ path, node: fileNode("") })),
 ]);
+const otherTar = writeTar([noise("/other")], { mtime: 1_700_000_000 });
+const other = await compressZstd(otherTar, 1);
+const zstd = { mediaType: "application/vnd.oci.image.layer.v1.tar+zstd", digest: digestOf(other), size: other.length };
 const images = {
     app: [base, changes],
-    other: [base, layerOf([noise("/other")])],
+    other: [base, { descriptor: zstd, diffId: digestOf(otherTar), blob: other }],
     forged: [{ ...layerOf([noise("/forged")]), diffId: base.diffId }],
     throughlink: [
         base,

@@ -23,6 +23,8 @@ import { stagesFolder } from "../../shared/node/cache";
 export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<NodeInternetOptions, "buildPack"> {
     /** Whether other images may answer for those that are missing. Off when left out. */
     standIns?: boolean;
+    /** The catalogue's images are then unpacked outside the guest too. */
+    isProject?: boolean | undefined;
     /** Where pushed images are; give it to the next machine too, and they are there. */
     hub?: HubStorage;
     /** Without the emulator: see native-machine.ts. The options of the machine do not apply then. */
@@ -56,6 +58,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         standIns = false,
         hub = memoryStorage(),
         native = false,
+        isProject = false,
         sandbox,
         page,
         signal,
@@ -94,7 +97,11 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     });
     try {
         const opening: Promise<Guest> = openGuest(machine, {
-            internet: withUnpackedPulls(connections.watch(withDefaultIndexes(watch(mirrored))), () => opening),
+            internet: withUnpackedPulls(
+                connections.watch(withDefaultIndexes(watch(mirrored))),
+                () => opening,
+                () => isProject,
+            ),
             signal,
             page,
             setClock,

@@ -82,6 +82,21 @@ async function largeDecoder(): Promise<StreamDecoder> {
     return large;
 }
 
+/** The decoder goes on for ever with damaged input, and yields nothing. */
+const MOST_EMPTY_PIECES = 1000;
+
+/** For frames of an unknown size. Not in a thread that calls `openLarge`. */
+export async function* decodeFrames(stored: Uint8Array): AsyncGenerator<Bytes> {
+    const streaming = new StreamDecoder();
+    await withDataAddresses(() => streaming.init());
+    let empty = 0;
+    for (const piece of streaming.decodeStreaming(pieces(stored))) {
+        empty = piece.length > 0 ? 0 : empty + 1;
+        if (empty > MOST_EMPTY_PIECES) throw new Error("the zstd frame is damaged");
+        yield piece as Bytes;
+    }
+}
+
 /** The smallest module possible: what every WebAssembly file starts with. */
 function emptyModule(): WebAssembly.Module {
     return new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));

@@ -23,8 +23,8 @@ export async function runScript(agent: Agent, script: string, words: readonly st
     return stdout;
 }
 
-/** A request does not say which engine made it, so a guest with several is left alone. */
-const READ_LAYERS = `[ -e ${FINDS_NEW_LAYERS} ] && [ "$(pidof dockerd | wc -w)" = 1 ] || { echo unable; exit; }
+/** A request does not say which of several engines made it, and Kubernetes makes hard links to the layers' files. */
+const READ_LAYERS = `[ -e ${FINDS_NEW_LAYERS} ] && [ ! -e /opt/kubernetes ] && [ "$(pidof dockerd | wc -w)" = 1 ] || { echo unable; exit; }
 cd ${LAYER_FOLDERS}
 for record; do
     id= link= lower=

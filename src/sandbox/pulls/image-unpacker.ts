@@ -7,6 +7,7 @@ import { oneAtATime } from "../../shared/async/exclusively";
 import { decodeText, readAll, type Bytes } from "../../shared/bytes/bytes";
 import { longestManifest } from "../internet/hub/manifest";
 import type { ToldPart } from "../internet/request-events";
+import { decompress } from "./decompress";
 import { addLayer, imageFileOf, resetWork, storedLayers } from "./guest-store";
 import { StagedFile } from "./staged-file";
 import { unpackLayer } from "./unpack-layer";
@@ -106,7 +107,7 @@ export class ImageUnpacker {
     ): Promise<NewLayer & Layer> {
         const file = new StagedFile(this.agent, this.staging, imageFileOf(cacheId), signal);
         try {
-            const tar = blob.pipeThrough(new DecompressionStream("gzip"), { signal });
+            const tar = await decompress(blob);
             const { firstBlock, ...found } = await unpackLayer(tar, file);
             if (found.diffId !== layer.diffId) throw new Error(`${layer.digest} is not the layer that its image names`);
             await file.finish(firstBlock);

@@ -15,8 +15,15 @@ const ENGINE = /^(docker|buildkit)\//;
 
 const UNPACKED = msg("Docker says that this image's layers exist already, because they were unpacked outside the VM.");
 
-/** `guest`: the one whose requests these are. */
-export function withUnpackedPulls(internet: Internet, guest: () => Promise<Guest>): Internet {
+/**
+ * `guest`: the one whose requests these are. `withCatalogue`: whether the catalogue's images count too. Lessons show their
+ * pulls, and clusters make hard links to their files.
+ */
+export function withUnpackedPulls(
+    internet: Internet,
+    guest: () => Promise<Guest>,
+    withCatalogue: () => boolean,
+): Internet {
     let unpacker: Promise<ImageUnpacker> | undefined;
 
     async function openBlob(manifest: Request, digest: string, signal: AbortSignal): Promise<ReadableStream<Bytes>> {
@@ -35,7 +42,7 @@ export function withUnpackedPulls(internet: Internet, guest: () => Promise<Guest
             if (told.kind === "registry" && told.act.verb === "manifest") seen.manifest = told.act.manifest;
             tell(told);
         });
-        const { isReal, manifest } = seen;
+        const { isReal = withCatalogue(), manifest } = seen;
         if (!isReal || manifest?.kind !== "image" || !ENGINE.test(request.headers.get("User-Agent") ?? ""))
             return response;
         const { agent, machine } = await guest();

@@ -231,7 +231,8 @@ export class Session implements Sandbox {
                 isOutdated: machine.state.kind === "running" && machine.state.isOutdated === true,
             });
             const { network } = this.#options;
-            const internet = network.internet && withUnpackedPulls(network.internet, () => this.guest);
+            const isProject = (): boolean => this.#lesson.lesson.engine.state.lesson.project === true;
+            const internet = network.internet && withUnpackedPulls(network.internet, () => this.guest, isProject);
             const setClock = clockSetterFor(definitionOf(this.#lesson.lesson.engine.state.lesson.cluster));
             const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });
             lifetime.add(guest.close);
