@@ -11,6 +11,7 @@ import { newCourseId } from "../../course/format/new-ids";
 import { drillChecks, drillMd, drillSolve } from "./drill-skeleton";
 import { githubWorkflow, WORKFLOW_FILE } from "./github-workflow";
 import { nextNumber, openCourse, partFolders, requireId, taken, writeFolder } from "./place";
+import { draftSuiteProject, type SuiteSources } from "./suite-project";
 import { checksYaml, courseYaml, lessonMd, partYaml, solveSh, titleOf } from "../lint/skeletons";
 import { shellWord } from "../../shared/text/shell-word";
 
@@ -20,6 +21,8 @@ export interface Created {
     files: string[];
     /** The lesson to go on with. */
     lesson: string | undefined;
+    /** The tests of a suite that its solution does not pass. */
+    failures?: string[];
 }
 
 /** For editors; at the top of a course. */
@@ -65,7 +68,13 @@ export async function newPart(id: string, options: { course?: string; title?: st
 /** `id`: "part/name". Rejects with "new.unknown-part", too. */
 export async function newLesson(
     id: string,
-    options: { course?: string; title?: string; drill?: boolean; project?: boolean } = {},
+    options: {
+        course?: string;
+        title?: string;
+        drill?: boolean;
+        project?: boolean;
+        suite?: SuiteSources | undefined;
+    } = {},
 ): Promise<Created> {
     const [part = "", name, ...more] = id.split("/");
     if (name === undefined || more.length > 0)
@@ -94,9 +103,16 @@ export async function newLesson(
     const made = `${partFolder}/${await nextNumber(join(folder, partFolder))}-${name}`;
     const hasSchema = present.has(`lessons/${SCHEMA_FILE}`);
     const title = options.title ?? titleOf(name);
-    const files = options.project ? projectFiles(id, title) : lessonFiles(id, title, hasSchema, options.drill);
+    const draft = options.suite && (await draftSuiteProject(id, title, options.suite));
+    const files =
+        draft?.files ?? (options.project ? projectFiles(id, title) : lessonFiles(id, title, hasSchema, options.drill));
     await writeFolder(join(folder, made), `${shown}/${made}`, files);
-    return { folder: `${shown}/${made}`, files: Object.keys(files), lesson: id };
+    return {
+        folder: `${shown}/${made}`,
+        files: Object.keys(files),
+        lesson: id,
+        ...(draft && { failures: draft.failures }),
+    };
 }
 
 /** To go on with another command. */

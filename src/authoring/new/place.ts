@@ -86,7 +86,7 @@ export const taken = (message: string, advice: string): DrydockError => new Dryd
 export async function writeFolder(
     folder: string,
     shown: string,
-    files: Readonly<Record<string, string>>,
+    files: Readonly<Record<string, FileContent>>,
 ): Promise<void> {
     // what begins with a dot may be there: people often begin with `git init`
     const there = existsSync(folder) && (!statSync(folder).isDirectory() || (await readdir(folder)).some(isVisible));

@@ -52,7 +52,7 @@ export async function openTarget(
     const hub = memoryStorage(); // the browser keeps it beside the machine
     const forget = () => rm(pointsFolder, { recursive: true, force: true });
     const start: StartGuest = async options => {
-        const common = { signal, standIns, hub, native, pointsFolder, watch, ...options };
+        const common = { signal, standIns, hub, native, pointsFolder, watch, isProject: lesson.project, ...options };
         if (options.boot) return openHeadless(common);
         const sandbox = await startSandbox?.(lesson, signal);
         const prepared = native || sandbox ? undefined : await presentState(lesson);

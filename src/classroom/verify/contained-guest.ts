@@ -48,6 +48,7 @@ export async function openContained(
         sandbox: await startSandbox?.(lesson, signal),
         signal,
         hub: limitedHub(error => ended.abort(error)),
+        isProject: lesson.project,
         standIns: lesson.requires.standIns,
         leastMemory: lesson.requires.memory,
     });

@@ -11,7 +11,8 @@ import { DrydockError } from "../../shared/errors";
 import { english } from "../../shared/i18n/translate";
 import { openContained } from "./contained-guest";
 
-export interface TestOptions extends Pick<HeadlessOptions, "mirror" | "buildPack">, Pick<RubricOptions, "onItem"> {
+export interface TestOptions
+    extends Pick<HeadlessOptions, "mirror" | "buildPack">, Pick<RubricOptions, "onItem" | "onSuiteReport"> {
     /** Without it, the tests run in the VM. */
     sandboxes?: SandboxRouter | undefined;
     /** Gives each run internet access. */
@@ -24,7 +25,7 @@ export interface TestOptions extends Pick<HeadlessOptions, "mirror" | "buildPack
 export function testProject(
     lesson: Lesson,
     files: ProjectFiles,
-    { sandboxes, milliseconds, signal: outer, onItem, relays, ...internet }: TestOptions,
+    { sandboxes, milliseconds, signal: outer, onItem, onSuiteReport, relays, ...internet }: TestOptions,
 ): Promise<RubricRun> {
     async function run(startSandbox?: StartSandbox): Promise<RubricRun> {
         const timeout = new AbortController();
@@ -44,7 +45,9 @@ export function testProject(
                 relay: relays?.client(),
                 followRelay: relay => requests.follow(relay),
             });
-            const found = await runRubric(lesson, files, guest, { signal, requests, onItem }).finally(close);
+            const found = await runRubric(lesson, files, guest, { signal, requests, onItem, onSuiteReport }).finally(
+                close,
+            );
             return { ...found, ...(requests.internet && { internet: requests.internet }) };
         } finally {
             clearTimeout(timer);

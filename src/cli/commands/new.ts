@@ -12,6 +12,8 @@ interface Options {
     github?: boolean;
     id?: string;
     title?: string;
+    tests?: string;
+    solution?: string;
 }
 
 interface Kind {
@@ -36,8 +38,16 @@ const kinds: Record<string, Kind> = {
     },
     project: {
         words: ["PART/NAME"],
-        options: ["course", "title"],
-        make: ([id], options) => newLesson(id!, { ...options, project: true }),
+        options: ["course", "title", "tests", "solution"],
+        async make([id], { tests, ...options }) {
+            if (tests === undefined && options.solution !== undefined)
+                throw usage("new", "--solution goes with --tests");
+            const suite =
+                tests === undefined
+                    ? undefined
+                    : await (await import("../suite-sources")).suiteSources({ ...options, tests });
+            return newLesson(id!, { ...options, project: true, suite });
+        },
     },
     step: {
         words: ["LESSON", "ID"],
@@ -53,7 +63,7 @@ export const create: Command = {
 npm run drydock -- new part ID [--course FOLDER] [--title TITLE]
 npm run drydock -- new lesson PART/NAME [--course FOLDER] [--title TITLE]
 npm run drydock -- new drill PART/NAME [--course FOLDER] [--title TITLE]
-npm run drydock -- new project PART/NAME [--course FOLDER] [--title TITLE]
+npm run drydock -- new project PART/NAME [--course FOLDER] [--title TITLE] [--tests FOLDER [--solution FOLDER]]
 npm run drydock -- new step LESSON ID [--course FOLDER] [--title TITLE]
 
 Writes a skeleton that has no mistakes and can be solved as it is; replace it line by line. A course begins with a part
@@ -67,6 +77,9 @@ hyphens.
                    must be the root of its repository; the top of the workflow lists the settings that it needs
   --id ID          the course's id (default: the folder's name and a random ending, so that no other course has it)
   --title TITLE    what the student reads (default: made from the id, or from a course's folder)
+  --tests FOLDER   an existing suite for pytest, unittest or Node's test runner. It runs once on the solution, and each of
+                   its tests becomes an item
+  --solution FOLDER  the files that pass those tests (default: the folder above the tests)
 
 Exits with status 0, or with 1 if nothing was written.`,
 
@@ -79,6 +92,8 @@ Exits with status 0, or with 1 if nothing was written.`,
                 github: { type: "boolean" },
                 id: { type: "string" },
                 title: { type: "string" },
+                tests: { type: "string" },
+                solution: { type: "string" },
             },
         });
         const [word, ...rest] = positionals;
@@ -99,7 +114,12 @@ Exits with status 0, or with 1 if nothing was written.`,
     },
 };
 
-function report(word: string, id: string, { folder, files, lesson }: Created, course: string | undefined): string {
+function report(
+    word: string,
+    id: string,
+    { folder, files, lesson, failures = [] }: Created,
+    course: string | undefined,
+): string {
     const option = courseOption(course);
     const done = `${word === "step" ? "Appended" : "Wrote"} in ${folder}:\n${files.map(file => `  ${file}`).join("\n")}`;
     const next =
@@ -112,5 +132,15 @@ function report(word: string, id: string, { folder, files, lesson }: Created, co
               ];
     if (files.includes(WORKFLOW_FILE))
         next.push(["Publish it", `push the folder to GitHub, with the settings at the top of ${WORKFLOW_FILE}`]);
-    return [done, "", ...next.map(([what, command]) => `${what}: ${command}`)].join("\n");
+    const failed = [
+        "",
+        "The solution does not pass these tests, so their items are comments:",
+        ...failures.map(one => `  ${one}`),
+    ];
+    return [
+        done,
+        ...(failures.length > 0 ? failed : []),
+        "",
+        ...next.map(([what, command]) => `${what}: ${command}`),
+    ].join("\n");
 }

@@ -24,6 +24,24 @@ export interface RunningCommand {
     printed: string;
 }
 
+export interface ReportedTest {
+    name: string;
+    /** Its file, class or group, from the outermost. */
+    groups: string[];
+    outcome: "passed" | "failed" | "skipped";
+    message: string;
+    details: string;
+}
+
+/** Of the one run of a project's test suite. */
+export interface SuiteReport {
+    tests: ReportedTest[];
+    /** If some tests did not run: what the suite said. */
+    incomplete?: string | undefined;
+    /** Why they did not, if that need not be the submission's fault. */
+    obstacle?: Translatable | undefined;
+}
+
 /** What a check looks at. A program that it runs or a request that it sends may change the guest; see `CheckKind.acts`. */
 export interface CheckContext {
     docker: Docker;
@@ -45,6 +63,7 @@ export interface CheckContext {
     missedImages: readonly MissedImage[];
     /** The student's answers to a lesson's questions, by question id. */
     answers: ReadonlyMap<string, string>;
+    suiteReport?: SuiteReport | undefined;
     /** Asks once for all checks of an attempt, so that they share one `docker ps`. */
     memo<T>(key: string, ask: () => Promise<T>): Promise<T>;
     signal: AbortSignal;

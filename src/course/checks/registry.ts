@@ -17,6 +17,7 @@ import { node } from "./kinds/node/node";
 import { script } from "./kinds/script/script";
 import { service } from "./kinds/service/service";
 import { stack } from "./kinds/stack/stack";
+import { test } from "./kinds/test/test";
 import { volume } from "./kinds/volume/volume";
 
 const all: readonly CheckKind[] = [
@@ -33,6 +34,7 @@ const all: readonly CheckKind[] = [
     file,
     exec,
     script,
+    test,
     history,
     link,
     event,

@@ -50,6 +50,8 @@ export interface Lesson {
     project?: true;
     /** Of a project. Students never get them. */
     samples?: Sample[];
+    /** Of a project. */
+    suite?: Suite;
     /** The student starts a clock that counts down its `minutes`. */
     timed?: true;
     /** It was published without its solution: `solution` and each step's `solve` are empty. */
@@ -85,6 +87,22 @@ export interface Lesson {
     /** The files that the workspace starts with, and those that the solution writes over them. */
     start: FileSystemTree;
     solution: FileSystemTree;
+}
+
+/** suite-schema.ts describes the fields. */
+export interface Suite {
+    image: string;
+    setup?: string | undefined;
+    run: string;
+    minutes: number;
+    files: FileSystemTree;
+}
+
+/** A comment of a marking scheme. */
+export interface SchemeComment {
+    id: string;
+    text: string;
+    deduction: number;
 }
 
 /** A submission to a project, with which `solve` proves the rubric. */
@@ -140,6 +158,8 @@ export interface Step {
     observe?: Observation[];
     /** Staff give its points. */
     manual?: true;
+    /** For those who mark it. Students never get it. */
+    scheme?: SchemeComment[];
     /** It stands for a project's hidden item, and has only that item's points. */
     hiddenItem?: true;
     /** The hidden item itself, from hidden.yaml. */

@@ -2,6 +2,9 @@
 import { msg, type Message } from "../../shared/i18n/message";
 import type { Agent } from "../../machine/agent/agent";
 import { followHostAccess, type HostAccess } from "../../machine/docker/host-access";
+import { hasComposeProvider } from "../checks/inspect/compose-provider";
+import { textOf } from "../format/file-tree";
+import type { ProjectFiles } from "./submitted-files";
 
 /** Where the machine has its programs, their settings, and the engine's socket and data. */
 const SYSTEM = /^\/($|(s?bin|lib\w*|usr|etc|root|run|var|proc|sys|dev|opt)(\/|$))/;
@@ -19,7 +22,9 @@ async function isUnsafe(files: Pick<Agent["files"], "stat">, path: string): Prom
     return false;
 }
 
-async function escapeOf({ files }: Agent, { container, options, binds }: HostAccess): Promise<Message | undefined> {
+async function escapeOf({ files }: Agent, access: HostAccess, suite: string | undefined): Promise<Message | undefined> {
+    const { container, binds, processesOf } = access;
+    const options = suite !== undefined && processesOf === suite ? ["--pid container"] : access.options;
     if (options.length > 0)
         return msg("The container {container} ran with {option}, which lets it change the machine that tests it.", {
             container,
@@ -34,12 +39,27 @@ async function escapeOf({ files }: Agent, { container, options, binds }: HostAcc
     return undefined;
 }
 
-/** Resolves once it is watching. Calls `onEscape` with a sentence, also if it cannot watch until `signal` aborts. */
-export async function guardMachine(agent: Agent, signal: AbortSignal, onEscape: (why: Message) => void): Promise<void> {
+export function escapeIn(files: ProjectFiles): Message | undefined {
+    const [path] = [...files].find(([, content]) => hasComposeProvider(textOf(content))) ?? [];
+    return path === undefined
+        ? undefined
+        : msg("{path} has a Compose `provider`, which lets it change the machine that tests it.", { path });
+}
+
+/**
+ * Resolves once it is watching. Calls `onEscape` with a sentence, also if it cannot watch until `signal` aborts. `suite`:
+ * the id of the test suite's container.
+ */
+export async function guardMachine(
+    agent: Agent,
+    signal: AbortSignal,
+    onEscape: (why: Message) => void,
+    suite?: string,
+): Promise<void> {
     const containers = await followHostAccess(agent, signal);
     const watch = async (): Promise<void> => {
         for await (const access of containers) {
-            const escape = await escapeOf(agent, access);
+            const escape = await escapeOf(agent, access, suite);
             if (escape) return onEscape(escape);
         }
         throw new Error("the events have ended");

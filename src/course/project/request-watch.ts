@@ -20,7 +20,7 @@ const STILL_DOWNLOADING = 5_000;
 export class RequestWatch {
     /** By their English. */
     readonly #notes = new Map<string, Message>();
-    #missingImage: Message | undefined;
+    #missingImage: string | undefined;
     #failedRequest: Message | undefined;
     #substitute: StandIn | undefined;
     /** Those that the project requires. undefined during its own setup. */
@@ -55,7 +55,13 @@ export class RequestWatch {
 
     /** A sentence on a download that failed. */
     get obstacle(): Message | undefined {
-        return this.#missingImage ?? this.#failedRequest;
+        const image = this.#missingImage;
+        return image === undefined ? this.#failedRequest : msg("The image {image} is not available here.", { image });
+    }
+
+    /** The last one that was asked for in vain. */
+    get missingImage(): string | undefined {
+        return this.#missingImage;
     }
 
     /** The first substitute for a version that the submission pinned. */
@@ -116,8 +122,7 @@ export class RequestWatch {
         };
 
     #noteMissing(told: Told): void {
-        if (told.kind === "missing-image")
-            this.#missingImage = msg("The image {image} is not available here.", { image: told.image.asked });
+        if (told.kind === "missing-image") this.#missingImage = told.image.asked;
         if (told.kind === "missing-packages")
             this.#failedRequest = msg("{address} could not be downloaded here.", {
                 address: told.names.join(", ").slice(0, 200),

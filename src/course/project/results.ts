@@ -1,5 +1,7 @@
 /** What a run of a project's rubric found. Class servers and `grades` store it. */
 import type { Translatable } from "../../shared/i18n/message";
+import { inEnglish } from "../../shared/i18n/translate";
+import { plainText } from "../../shared/text/plain-text";
 import * as v from "valibot";
 
 export const itemResultSchema = v.object({
@@ -41,3 +43,18 @@ export const STATUS_WORDS: Record<ItemResult["status"], string> = {
 
 export const needsReview = ({ items }: RubricRun): boolean =>
     Object.values(items).some(({ status }) => status === "review");
+
+/** Characters. */
+const [LONGEST_REASON, LONGEST_LOG] = [600, 4_000];
+
+/** Part of the reason and the log comes from the student's programs, and goes to an instructor's terminal. */
+export function result(status: ItemResult["status"], text: Translatable, log = ""): ShownItem {
+    const english = inEnglish(text);
+    const why = plainText(english).slice(0, LONGEST_REASON);
+    return {
+        status,
+        why,
+        ...(why === english && { text }),
+        ...(log && { log: plainText(log).slice(-LONGEST_LOG) }),
+    };
+}

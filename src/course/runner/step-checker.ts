@@ -6,7 +6,7 @@ import type { Stop } from "../../shared/async/lifetime";
 import type { MissedImage } from "../../shared/domain/missing-image";
 import type { Feed } from "../../shared/state/store";
 import { msg } from "../../shared/i18n/message";
-import type { ExpectationResult, RunningCommand } from "../checks/check";
+import type { ExpectationResult, RunningCommand, SuiteReport } from "../checks/check";
 import { withoutTexts } from "../checks/runner/results";
 import { runChecks, type CheckSources } from "../checks/runner/run";
 import { createDocker } from "../../machine/docker/client";
@@ -44,6 +44,7 @@ export interface Surroundings {
     missedImages?: () => readonly MissedImage[];
     /** What goes on in the student's terminals. */
     running?: () => readonly RunningCommand[];
+    suiteReport?: () => SuiteReport | undefined;
 }
 
 /** How long after a command its events may still arrive. On a busy computer they trail the prompt by some 5 ms. */
@@ -51,7 +52,11 @@ const EVENT_LAG_MILLISECONDS = 100;
 
 const PING_TIMEOUT_MILLISECONDS = 1_000;
 
-export function createStepChecker({ missedImages = () => [], running = () => [] }: Surroundings = {}): StepChecker {
+export function createStepChecker({
+    missedImages = () => [],
+    running = () => [],
+    suiteReport,
+}: Surroundings = {}): StepChecker {
     let guest: CheckedGuest | undefined;
     /** When an event arrived, by the page's clock: the guest's may be behind, and commands are timed by the page. */
     const arrived = new WeakMap<DockerEvent, number>();
@@ -80,6 +85,7 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
             events: events.since(mark).map(event => ({ ...event, time: arrived.get(event) ?? event.time })),
             began,
             missedImages: missedImages(),
+            suiteReport: suiteReport?.(),
         };
     };
     /** Events and the terminal are separate streams, and `solve` or a replay checks as soon as it sees the prompt. */

@@ -9,6 +9,8 @@ export interface HostAccess {
     options: string[];
     /** The paths of the guest that it mounts. */
     binds: string[];
+    /** The id of the container whose processes it shares. */
+    processesOf: string | undefined;
 }
 
 const texts = v.nullish(v.array(v.string()), []);
@@ -56,7 +58,12 @@ async function inspect(transport: Transport, id: string, signal: AbortSignal): P
         host.MaskedPaths?.length === 0 && "--security-opt systempaths=unconfined",
         ...host.CapAdd.filter(name => ESCAPING_CAPABILITY.test(name)).map(name => `--cap-add ${name}`),
     ];
-    return { container: container.Name.slice(1), options: options.filter(option => option !== false), binds };
+    return {
+        container: container.Name.slice(1),
+        options: options.filter(option => option !== false),
+        binds,
+        processesOf: /^container:(.+)/.exec(host.PidMode)?.[1],
+    };
 }
 
 /** Resolves once it is listening. It yields a container when that is created, and again when it starts. */

@@ -39,6 +39,7 @@ import { parseScene, unusedSources, type SceneContext } from "./parse-setup";
 import { checkAnswers, readSolve } from "./parse-solve";
 import { checkHeadings, readSteps } from "./read-steps";
 import { ScriptFiles } from "./script-files";
+import { checkSuite, parseSuite, SUITE_FOLDER, withTestHeadings } from "./suite";
 import { LIMITS } from "../read/limits";
 import { headerSchema, LONGEST_LESSON, type LessonHeader, type StepFields } from "../schema/schema";
 import { savedPaths } from "../solve-script";
@@ -126,11 +127,16 @@ export function parseLesson(
     const sources = below(files, "prepare/", variables);
     const scriptFiles = new ScriptFiles(sources);
     const sceneIn = (yaml: YamlFile, path: SceneContext["path"]): SceneContext => ({ sources, variables, yaml, path });
-    const stepIds = checkHeadings(at("lesson.md"), document, problems);
+    const suiteFiles = header?.suite && below(files, `${SUITE_FOLDER}/`, variables);
+    const suite = header?.suite && parseSuite(header.suite, suiteFiles!);
+    if (suite && !header.requires.images.includes(suite.image))
+        header.requires.images = [...header.requires.images, suite.image];
 
     const checksText = text("checks.yaml");
     if (checksText === undefined) missing("checks.yaml", "Add it: each step's id with goal, expect and hints.");
     const checks = new YamlFile(at("checks.yaml"), checksText ?? "{}").noteSurprises();
+    if (isProject) document.steps = withTestHeadings(document.steps, checks);
+    const stepIds = checkHeadings(at("lesson.md"), document, problems);
     const fields =
         checksText === undefined
             ? new Map<string, StepFields>()
@@ -183,6 +189,7 @@ export function parseLesson(
             needs,
             ...(scene && { prepare: scene }),
             ...(step.manual && { manual: true }),
+            ...(step.scheme && { scheme: Object.entries(step.scheme).map(([key, one]) => ({ id: key, ...one })) }),
             ...(step.open && { open: step.open }),
             why,
             hints,
@@ -246,6 +253,13 @@ export function parseLesson(
     if (isProject) checkItems(steps, [], checks);
     else checkHeldBefore(steps, checks);
     if (header?.project) checkProject(header, solution.size > 0 || withheld !== undefined, headerYaml!);
+    if (header && headerYaml)
+        checkSuite([...steps, ...hiddenItems], {
+            header: headerYaml,
+            files: suiteFiles,
+            isProject,
+            isPublished: withheld !== undefined,
+        });
     const samples =
         header?.project &&
         parseSamples(header.samples ?? {}, below(files, `${SAMPLES_FOLDER}/`, variables), headerYaml!);
@@ -325,6 +339,7 @@ export function parseLesson(
         vars = {},
         prepare: _prepare,
         samples: _samples,
+        suite: _suite,
         ...kept
     } = header ?? ({} as LessonHeader);
     const variants = Object.entries(vars).flatMap(([name, one]) =>
@@ -341,6 +356,7 @@ export function parseLesson(
               introduction: document.introduction,
               steps: [...steps, ...hiddenItems],
               ...(samples && { samples }),
+              ...(suite && { suite }),
               start: treeOf(start),
               solution: treeOf(solution),
           }

@@ -121,6 +121,14 @@ export function checkStepReferences(fields: StepFields, { id, stepIds, kinds, ya
             );
     });
 
+    if (fields.scheme && !fields.manual)
+        yaml.problem(
+            [id, "scheme"],
+            "lesson.bad-value",
+            "Only an item that is marked by hand has a scheme.",
+            'Add "manual: true".',
+        );
+
     const codes = failureCodes(fields, kinds);
     for (const code of Object.keys(fields.why))
         if (codes.length > 0 && !codes.includes(code))

@@ -9,6 +9,7 @@ import type { YamlFile } from "../yaml/yaml-file";
 import { isFields } from "../yaml/yaml-shape";
 import { parseScene, type SceneContext } from "./parse-setup";
 import { parseExpectations, type StepContext } from "./parse-step";
+import { withTestCheck } from "./suite";
 
 export const SAMPLES_FOLDER = "sample-submissions";
 
@@ -62,7 +63,7 @@ export function parseHiddenItems(
                 `"${key}" is an item of lesson.md already.`,
                 "A hidden item stands only in this file.",
             );
-        const fields = yaml.check(name, [key], key) && yaml.check(hiddenItemSchema, [key], value);
+        const fields = yaml.check(name, [key], key) && yaml.check(hiddenItemSchema, [key], withTestCheck(value));
         if (!fields) continue;
         const { goal, points, needs, why } = fields;
         const prepare = parseScene(fields.prepare, { sources, variables: new Map(), yaml, path: [key, "prepare"] });
@@ -81,7 +82,7 @@ export function parseHiddenItems(
 /** As they are written, to find the files of prepare/ that nothing uses. */
 export const hiddenSetups = (yaml: YamlFile | undefined): StepFields["prepare"][] =>
     Object.values(isFields(yaml?.value) ? yaml.value : {}).map(item => {
-        const parsed = v.safeParse(hiddenItemSchema, item);
+        const parsed = v.safeParse(hiddenItemSchema, withTestCheck(item));
         return parsed.success ? parsed.output.prepare : undefined;
     });
 

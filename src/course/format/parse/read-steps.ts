@@ -4,6 +4,7 @@ import type { Problem } from "../lesson";
 import type { LessonDocument } from "../markdown/document";
 import { checksSchema, manualStepSchema, stepSchema, type StepFields } from "../schema/schema";
 import type { YamlFile } from "../yaml/yaml-file";
+import { withTestCheck } from "./suite";
 import { isFields } from "../yaml/yaml-shape";
 
 /** The ids of the steps, in order. */
@@ -57,7 +58,7 @@ export function readSteps(
         const step = checks.check<StepFields>(
             isFields(fields) && fields.manual === true ? manualStepSchema : stepSchema,
             [id],
-            fields,
+            withTestCheck(fields),
         );
         if (step) steps.set(id, step);
     }

@@ -4,6 +4,7 @@ import { textOf, type FileContent } from "../file-tree";
 import type { Lesson } from "../lesson";
 import { isPublishedBeside, uncommented } from "../markdown/markdown";
 import { SAMPLES_FOLDER } from "../parse/project";
+import { isHiddenTest, SUITE_FOLDER, usesSuite } from "../parse/suite";
 import { headerSchema } from "../schema/schema";
 import { continuedLines } from "../solve-script";
 import { usesCompose } from "../requirements/uses-compose";
@@ -52,12 +53,16 @@ export function publishLesson(
     if (isExam) header?.remove([], field => field === "recap");
     if (lesson.challenge) header?.remove(["recap"], field => field === "commands");
     header?.remove([], field => field === "samples");
+    checks?.remove(["*"], field => field === "scheme");
     // a hint must not be empty
     checks?.editTexts(["*", "hints", "*"], hint => uncommented(hint).text.trim() || "<!---->");
     const solve = withoutRemarks(textOf(files.get("solve.sh")));
     const isNamed = header && checks ? namedFiles({ markdown: body, header, checks, solve }, vars) : () => true;
+    const isOfSuite = (path: string): boolean => lesson.suite !== undefined && path.startsWith(`${SUITE_FOLDER}/`);
     const isUsed = (path: string): boolean =>
-        path.startsWith("start/") || ((/^(solution|prepare)\//.test(path) || isPublishedBeside(path)) && isNamed(path));
+        (isOfSuite(path) && !isHiddenTest(path) && lesson.steps.some(usesSuite)) ||
+        path.startsWith("start/") ||
+        ((/^(solution|prepare)\//.test(path) || isPublishedBeside(path)) && isNamed(path));
 
     const published = new Map<string, FileContent>();
     for (const [path, content] of base) published.set(`start/${path}`, content);
@@ -75,7 +80,8 @@ export function publishLesson(
 
     const known = ["lesson.md", "checks.yaml", "solve.sh", "hidden.yaml"];
     const isForMarking = (path: string): boolean =>
-        lesson.project === true && (path.startsWith("prepare/") || path.startsWith(`${SAMPLES_FOLDER}/`));
+        lesson.project === true &&
+        (isOfSuite(path) || path.startsWith("prepare/") || path.startsWith(`${SAMPLES_FOLDER}/`));
     const unused = [...files.keys()].filter(
         path =>
             !known.includes(path) &&

@@ -10,7 +10,7 @@ export const REMIX_FILE = "lessons/remix.yaml";
 export const BORROWED = "@";
 
 /** Folders of a lesson whose files go into the VM, byte for byte. */
-const TREES = ["start", "solution", "prepare", "sample-submissions"];
+const TREES = ["start", "solution", "prepare", "sample-submissions", "tests"];
 
 /** The files that the parser reads, by the number of folders above them. */
 const PARSED = [

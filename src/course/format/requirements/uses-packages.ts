@@ -8,7 +8,7 @@ const clients = {
     go: /\bgo (get|install|mod)\b/,
     conda: /\bmicromamba (install|create)\b/,
     // what Drydock's own lessons install beyond the core's Python packages, and the tools that need the published wheels
-    pip: /\b(prometheus[-_]client|cassandra-driver|uvx|(uv|poetry) (add|install|lock|pip|run|sync))\b/,
+    pip: /\b(prometheus[-_]client|cassandra-driver|pip install( [\w-]+)* docker|uvx|(uv|poetry) (add|install|lock|pip|run|sync))\b/,
 };
 
 /** The indexes that a command anywhere in the lesson asks. The core's Python index is left out: every image has it. */

@@ -10,6 +10,7 @@ import { formatField } from "../format";
 import { observe } from "../observations/schema";
 import { cheatSheetField, recapField } from "../recap/schema";
 import { prepareLesson, prepareStep } from "./setup-schema";
+import { suiteField } from "./suite-schema";
 import type { Variable } from "../variables";
 import { accepts, wrong } from "./wrong-schema";
 
@@ -147,6 +148,7 @@ export const headerSchema = v.strictObject({
         v.optional(v.record(name, v.pipe(v.number(), v.minValue(0, "must be 0 or more")))),
         v.description("In a project: for each folder in sample-submissions/, the points that the tests must give it."),
     ),
+    suite: suiteField,
     timed: v.pipe(
         v.optional(v.literal(true)),
         v.description(
@@ -290,6 +292,11 @@ const points = v.pipe(
     v.maxValue(100, "must be 100 or less"),
 );
 
+const schemeCommentSchema = v.strictObject({
+    text: v.pipe(line, v.maxLength(500, "can have at most 500 characters"), v.description("What the student reads.")),
+    deduction: v.pipe(v.optional(points, 0), v.description("Points that it costs.")),
+});
+
 export const stepSchema = v.strictObject({
     goal: v.pipe(line, v.description("What to do, in one line.")),
     points: v.pipe(v.optional(points, 1), v.description("Points for passing; halves and quarters too: 0.5.")),
@@ -297,6 +304,18 @@ export const stepSchema = v.strictObject({
         v.optional(v.literal(true)),
         v.description(
             "true: staff give the points. It needs no `expect`, and a question without choices or a check becomes a written answer.",
+        ),
+    ),
+    scheme: v.pipe(
+        v.optional(v.pipe(v.record(name, schemeCommentSchema), v.maxEntries(50, "can have at most 50 comments"))),
+        v.description(
+            "With `manual`: the marking scheme, as reusable comments by id. Students get only those that are applied to their work.",
+        ),
+    ),
+    test: v.pipe(
+        v.optional(line),
+        v.description(
+            "In a project: short for a `test` check with this name. The item then needs no `goal`, `expect` or heading.",
         ),
     ),
     memory: v.pipe(

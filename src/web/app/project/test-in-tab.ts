@@ -30,7 +30,11 @@ export async function testInTab(
     try {
         const watched = connections.watch(requests.watch(internet));
         const opened: Promise<Guest> = openGuest(machine, {
-            internet: withUnpackedPulls(watched, () => opened),
+            internet: withUnpackedPulls(
+                watched,
+                () => opened,
+                () => true,
+            ),
             signal,
         });
         const guest = await opened;
