@@ -224,6 +224,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared/storage",
         "shared",
     ],
+    "classroom/platforms": ["hosting/site", "course/project", "course/runner", "course/format", "shared"],
     "classroom/lti": ["classroom/api", "shared"],
     "classroom/server": [
         "hosting/relay",
@@ -354,6 +355,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     cli: [
+        "classroom/platforms",
         "hosting/outbound",
         "hosting/relay",
         "sandbox/relay",

@@ -27,6 +27,7 @@ export const commands: Commands = {
     preview: async () => (await import("./commands/preview")).preview,
     "try-check": async () => (await import("./commands/try-check")).tryCheck,
     check: async () => (await import("./commands/check")).check,
+    grader: async () => (await import("./commands/grader")).grader,
     grades: async () => (await import("./commands/grades")).grades,
     bench: () => fromTests("bench/command.ts", "bench"),
     page: async () => (await import("./commands/page")).page,

@@ -1,4 +1,4 @@
-/** The server as one script that needs nothing but Node. */
+/** Programs as scripts that need nothing but Node. */
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
@@ -16,10 +16,18 @@ const PRELUDE = [
     'const __dirname = require("node:path").dirname(__filename);',
 ].join("\n");
 
-/** By file name: the script, the WebAssembly that its packages load from beside it, and their licences. */
-export async function bundleServer(entry: string): Promise<Map<string, string | Uint8Array>> {
+export const bundleServer = (entry: string): Promise<Map<string, string | Uint8Array>> =>
+    bundleForNode({ [SERVER_FILE]: entry });
+
+/**
+ * `entries`: main modules, by the names of their scripts. Resolves to these, the WebAssembly that their packages load from
+ * beside them, and their licences.
+ */
+export async function bundleForNode(
+    entries: Readonly<Record<string, string>>,
+): Promise<Map<string, string | Uint8Array>> {
     const { outputFiles, metafile } = await build({
-        entryPoints: [entry],
+        entryPoints: Object.entries(entries).map(([name, entry]) => ({ in: entry, out: basename(name, ".mjs") })),
         absWorkingDir: root,
         tsconfigRaw: {},
         bundle: true,
@@ -29,21 +37,22 @@ export async function bundleServer(entry: string): Promise<Map<string, string | 
         target: "node20",
         banner: { js: PRELUDE },
         legalComments: "none",
-        outfile: SERVER_FILE,
+        outdir: ".",
+        outExtension: { ".js": ".mjs" },
         write: false,
         metafile: true,
         logLevel: "silent",
     });
-    const files = new Map<string, string | Uint8Array>([[SERVER_FILE, outputFiles[0]!.text]]);
-    const inputs = Object.keys(Object.values(metafile.outputs)[0]!.inputs);
+    const files = new Map<string, string | Uint8Array>(outputFiles.map(({ path, text }) => [basename(path), text]));
+    const inputs = Object.values(metafile.outputs).flatMap(output => Object.keys(output.inputs));
     for (const input of inputs) {
         const wasm = resolve(root, input).replace(/\.\w+$/, ".wasm");
         if (existsSync(wasm)) files.set(basename(wasm), await readFile(wasm));
     }
-    return files.set("NOTICES.txt", await notices(inputs));
+    return files.set("NOTICES.txt", await notices(Object.keys(entries)[0]!, inputs));
 }
 
-async function notices(inputs: readonly string[]): Promise<string> {
+async function notices(script: string, inputs: readonly string[]): Promise<string> {
     const packageOf = (input: string): string =>
         input.startsWith("src/")
             ? root
@@ -57,5 +66,5 @@ async function notices(inputs: readonly string[]): Promise<string> {
         const licences = await Promise.all(names.map(file => readFile(join(folder, file), "utf8")));
         return [`== ${name} ${version} (${license}) ==`, ...licences].join("\n\n");
     });
-    return [`${SERVER_FILE} contains the following software.\n`, ...(await Promise.all(texts))].join("\n");
+    return [`${script} contains the following software.\n`, ...(await Promise.all(texts))].join("\n");
 }
