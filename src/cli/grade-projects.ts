@@ -3,6 +3,7 @@ import { packsOfFrozen } from "../authoring/frozen/needs";
 import { packsOfLesson } from "../authoring/lesson-packs";
 import { SandboxRouter } from "../authoring/solve/sandbox-router";
 import type { GradedLesson } from "../classroom/grades/marks";
+import type { Deadline } from "../classroom/grades/projects/late-days";
 import { readProjects } from "../classroom/grades/projects/read-projects";
 import { readSubmissions, type Submissions } from "../classroom/grades/submissions/submissions";
 import type { SourceCatalog, SourceLesson } from "../classroom/verify/catalog";
@@ -19,7 +20,7 @@ import { withSandboxMachines, type SandboxSettings } from "./sandboxes";
 export async function findSubmissions(
     source: string,
     catalog: SourceCatalog,
-    { only, output, due }: { only: readonly GradedLesson[] | undefined; output: string; due: Date | undefined },
+    { only, output, ...deadline }: Deadline & { only: readonly GradedLesson[] | undefined; output: string },
 ): Promise<Submissions> {
     const handIns = only?.length === 1 && only[0]!.project ? undefined : await readSubmissions(source, output);
     const projects = (only ?? catalog.lessons).filter(({ project }) => project);
@@ -32,7 +33,7 @@ export async function findSubmissions(
         paths,
         isProject: id => catalog.find(id) === lesson,
         output,
-        due,
+        ...deadline,
     });
     return found ?? handIns ?? readSubmissions(source, output);
 }

@@ -64,6 +64,9 @@ report:
   goal: a report
   points: 20
   manual: true
+  scheme:
+    no-reason: { text: It names the base image without a reason., deduction: 10 }
+    no-other: { text: It compares the base image with no other., deduction: 5 }
 `,
     "hidden.yaml": `user:
   goal: It does not run as root

@@ -17,18 +17,28 @@ export type Comment = v.InferOutput<typeof commentSchema>;
 const shownCommentSchema = v.object({ ...commentSchema.entries, message: v.optional(v.unknown()) });
 export type ShownComment = v.InferOutput<typeof shownCommentSchema>;
 
+/** A student's dispute of one item. */
+export const regradeSchema = v.object({
+    request: v.string(),
+    /** null while the request is open. */
+    answer: v.nullable(v.string()),
+});
+export type Regrade = v.InferOutput<typeof regradeSchema>;
+
 export const feedbackSchema = v.object({
     title: v.string(),
     points: v.number(),
     possible: v.number(),
     items: v.array(
         v.object({
+            id: v.string(),
             title: v.string(),
             points: v.number(),
             possible: v.number(),
             /** Of a project's test. */
             result: v.optional(itemResultSchema),
             comments: v.array(shownCommentSchema),
+            regrade: v.optional(regradeSchema),
         }),
     ),
     /** Sentences on lateness, adjustments and the run. */
@@ -49,6 +59,11 @@ export function commentWords({ text, message, deduction, at }: ShownComment): st
         : translate(comment);
 }
 
+export const regradeWords = ({ request, answer }: Regrade): string[] => [
+    ...(request === "" ? [] : [t("Regrade request: {request}", { request })]),
+    answer === null ? t("The request has not been answered yet.") : t("Answer: {answer}", { answer }),
+];
+
 const STATUSES: Record<ItemResult["status"], Message> = {
     passed: msg("passed", undefined, "a test"),
     failed: msg("failed", undefined, "a test"),
@@ -60,11 +75,12 @@ const indented = (text: string, spaces: number): string => text.replace(/^/gm, "
 
 export function feedbackText(feedback: Feedback): string {
     const { title, points, possible, items } = feedback;
-    const lines = items.flatMap(({ result, comments, ...item }) => [
+    const lines = items.flatMap(({ result, comments, regrade, ...item }) => [
         "",
         `${item.title}: ${t("{points, number} of {possible, number}", { points: item.points, possible: item.possible })}${result ? `, ${translate(STATUSES[result.status])}` : ""}`,
         ...[result?.why ?? [], ...comments.map(commentWords)].flat().map(text => indented(text, 2)),
         ...(result?.log ? [indented(result.log.trimEnd(), 6)] : []),
+        ...(regrade ? regradeWords(regrade).map(text => indented(text, 2)) : []),
     ]);
     const total = t("{earned, number} of {possible, plural, one {# point} other {# points}}", {
         earned: points,

@@ -89,6 +89,8 @@ export const LIMITS = {
     /** Reusable ones, for one item. */
     comments: 100,
     commentsPerMark: 50,
+    /** In a budget of late days, or a period for regrade requests. */
+    days: 365,
     /** Unresolved reports per student. */
     reports: 20,
 

@@ -23,6 +23,15 @@ const markChangeSchema = v.variant("kind", [
     v.object({ kind: v.literal("adjustment"), points: v.number(), note: v.string() }),
     /** `pushedAt`: when the commit was pushed, which decides whether it is late. */
     v.object({ kind: v.literal("submission"), commit: v.string(), pushedAt: time }),
+    /** `days`: all that are now spent on the project. `isReturn`: the release has given back those that were not needed. */
+    v.object({ kind: v.literal("late-days"), days: v.number(), isReturn: v.optional(v.literal(true)) }),
+    /** `points`: what the item earned then. */
+    v.object({
+        kind: v.picklist(["regrade-request", "regrade-answer"]),
+        step: shortId,
+        text: v.string(),
+        points: v.number(),
+    }),
     v.object({ kind: v.literal("release"), released: v.boolean() }),
     /** Of an exam's unverified passes. */
     v.object({ kind: v.literal("acceptance"), accepted: v.boolean() }),

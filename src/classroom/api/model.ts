@@ -225,6 +225,8 @@ export const stepResultSchema = v.object({
     isMarked: v.exactOptional(v.literal(true)),
     /** With those points, it does not count as passed. */
     isMarkedDown: v.exactOptional(v.literal(true)),
+    /** An open regrade request that this student made. */
+    disputed: v.exactOptional(v.object({ at: time, request: v.string() })),
     /** Of a project's item, once the tests have run. */
     test: v.exactOptional(v.pick(itemResultSchema, ["status", "title"])),
 });

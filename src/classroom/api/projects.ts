@@ -1,7 +1,7 @@
 /** The routes for projects, and for marking by hand. git has its own; see server/projects/git-endpoint.ts. */
 import * as v from "valibot";
 import { itemResultSchema } from "../../course/project/results";
-import { feedbackSchema } from "./feedback";
+import { feedbackSchema, regradeSchema } from "./feedback";
 import { count, lessonId, note, nothing, revision, shortId, studentId, time } from "./fields";
 import { LIMITS } from "./limits";
 import { projectStatusSchema, submissionSchema } from "./model";
@@ -17,6 +17,18 @@ const commit = v.pipe(v.string(), v.maxLength(64));
 /** Percent of the earned points that lateness costs. */
 const cost = v.number();
 
+const days = v.pipe(count, v.maxValue(LIMITS.days, `must be at most ${LIMITS.days}`));
+
+const lateDaysSchema = v.object({
+    /** On this project. Its due date includes them. */
+    spent: count,
+    /** Of the student's own budget. */
+    left: count,
+    /** The highest value that `spent` can have, by the project's limit and every member's budget. */
+    most: count,
+});
+export type LateDays = v.InferOutput<typeof lateDaysSchema>;
+
 const ownWorkSchema = v.object({
     /** null unless the lesson is a project. */
     repository: v.nullable(
@@ -25,6 +37,8 @@ const ownWorkSchema = v.object({
             team: v.nullable(v.string()),
             members: v.array(v.string()),
             latePercent: v.number(),
+            /** null if none can be spent on it, and none are. */
+            lateDays: v.nullable(lateDaysSchema),
             /** Who chose the submission, by their push or otherwise. */
             chosenBy: v.nullable(v.string()),
             /** Of the submission. */
@@ -37,6 +51,8 @@ const ownWorkSchema = v.object({
     ),
     /** null until it is released. */
     feedback: v.nullable(feedbackSchema),
+    /** Until when which items of the feedback can be disputed; null if none can. */
+    disputable: v.nullable(v.object({ until: time, items: v.array(shortId) })),
 });
 export type OwnWork = v.InferOutput<typeof ownWorkSchema>;
 
@@ -85,6 +101,8 @@ const markingRowSchema = v.object({
     /** null: it is still to be marked. */
     points: v.nullable(v.number()),
     isReleased: v.boolean(),
+    /** `points`: what the item earned when it was disputed. */
+    regrade: v.nullable(v.object({ ...regradeSchema.entries, at: time, points: v.number() })),
     adjustments: v.array(v.object({ student: studentId, ...adjustmentSchema.entries })),
 });
 export type MarkingRow = v.InferOutput<typeof markingRowSchema>;
@@ -94,8 +112,16 @@ const projectSettingsSchema = v.object({
     latePercent: v.pipe(points, v.maxValue(100, "must be at most 100")),
     /** Teams do not apply. */
     isIndividual: v.boolean(),
+    /** Each student's, for all projects of the class together. */
+    lateDayBudget: days,
+    /** That can be spent on this project; null: the whole budget. */
+    mostLateDays: v.nullable(days),
+    /** For which a released item can be disputed. */
+    regradeDays: days,
 });
 export type ProjectSettings = v.InferOutput<typeof projectSettingsSchema>;
+
+const settings = projectSettingsSchema.entries;
 
 const markingSchema = v.object({
     rows: v.array(markingRowSchema),
@@ -131,6 +157,15 @@ export const projectRoutes = {
 
     /** Replaces the team's submission with a later push. Refused unless `cost` is what that costs, so the student has seen it. */
     submit: route("student", v.object({ lesson: lessonId, commit, cost }), nothing),
+
+    /** Sets how many the team spends on the project, which every member pays. Fewer than before gives the rest back. */
+    "spend-late-days": route("student", v.object({ lesson: lessonId, days }), nothing),
+
+    /** Once for each item and team. */
+    "request-regrade": route("student", v.object({ lesson: lessonId, step: shortId, request: text }), nothing),
+
+    /** Replaces an earlier answer. The points are changed with `board/mark-item`. */
+    "board/answer-regrade": route("staff", v.object({ ...work.entries, step: shortId, answer: text }), nothing),
 
     /** Replaces the student's earlier one. It opens only their repositories, and the server keeps only its hash. */
     "git-password": route("student", nothing, v.object({ password: v.string() })),
@@ -169,10 +204,17 @@ export const projectRoutes = {
     /** The `head` of any of the team's pushes, also after a release. It is as late as that push was. */
     "board/choose-submission": route("instructor", v.object({ ...work.entries, commit }), nothing),
 
-    /** Released marks keep the late percentage that they had. */
+    /** Those that are left out stay. Released marks keep the late percentage that they had. */
     "board/project-settings": route(
         "instructor",
-        v.object({ lesson: lessonId, ...projectSettingsSchema.entries }),
+        v.object({
+            lesson: lessonId,
+            latePercent: v.exactOptional(settings.latePercent),
+            isIndividual: v.exactOptional(settings.isIndividual),
+            lateDayBudget: v.exactOptional(settings.lateDayBudget),
+            mostLateDays: v.exactOptional(settings.mostLateDays),
+            regradeDays: v.exactOptional(settings.regradeDays),
+        }),
         nothing,
     ),
 

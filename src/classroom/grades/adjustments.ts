@@ -4,7 +4,7 @@ import { assessmentSchema } from "./marking/assessment";
 import { decodeText, encodeText, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
 import { rubricRunSchema } from "../../course/project/results";
-import { commentSchema } from "../api/feedback";
+import { commentSchema, regradeSchema } from "../api/feedback";
 import { decisionSchema, flagSchema } from "../hand-in/copy-flags";
 import { outlineSchema } from "../outline/outline";
 import { arrivalsSchema, LATE_POLICIES, outageSchema } from "./marking/lateness";
@@ -40,6 +40,7 @@ const evidenceSchema = v.object({
     /** For feedback: a project's run, and staff's comments by step id. Releases up to 1.2.0 wrote neither. */
     run: v.optional(rubricRunSchema),
     comments: v.optional(v.record(v.string(), v.array(commentSchema))),
+    regrades: v.optional(v.record(v.string(), regradeSchema)),
 });
 export type BoardEvidence = v.InferOutput<typeof evidenceSchema>;
 

@@ -98,8 +98,10 @@ function withOutlines(
     const gone = new Map<string, GradedLesson>();
     for (const outline of outlines) {
         const lesson = own.find(outline.id);
-        const revealed = (id: string) => lesson?.steps.find(step => step.id === id)?.revealed;
-        const steps = outline.steps.map(step => ({ ...step, revealed: revealed(step.id) }));
+        const steps = outline.steps.map(step => {
+            const { revealed, scheme } = lesson?.steps.find(({ id }) => id === step.id) ?? {};
+            return { ...step, revealed, scheme };
+        });
         if (lesson) replacements.set(lesson, { ...outline, id: lesson.id, steps });
         else gone.set(outline.id, outline);
     }

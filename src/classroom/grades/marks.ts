@@ -1,8 +1,9 @@
 /** A hand-in's evidence for one lesson, and its mark in the words of the report. */
-import type { Comment } from "../api/feedback";
+import type { SchemeComment } from "../../course/format/lesson";
+import type { Comment, Regrade } from "../api/feedback";
 import type { RubricRun } from "../../course/project/results";
 import { assess, type Assessed, type GivenMark } from "./marking/assess";
-import { submittedEvidence, type Terms } from "./marking/assessment";
+import { submittedEvidence, withLateDays, type Terms } from "./marking/assessment";
 import { isExamLesson } from "../../course/format/lesson-address";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { HelpUsed } from "../../course/runner/scoring/help";
@@ -29,7 +30,10 @@ import type { Submission } from "./submissions/submissions";
 /** Its id has its course in front, unless that is Drydock's own: "@my-course/images/flask". */
 export interface GradedLesson extends Outline {
     /** `revealed`: a hidden item as staff know it. */
-    steps: (Outline["steps"][number] & { revealed?: { title: string } | undefined })[];
+    steps: (Outline["steps"][number] & {
+        revealed?: { title: string } | undefined;
+        scheme?: SchemeComment[] | undefined;
+    })[];
 }
 
 export interface Mark {
@@ -44,11 +48,13 @@ export interface Mark {
     /** For a project whose submission has a time. */
     terms?: Terms | undefined;
     /** What staff gave on the board. Exports of release 1.2 have no comments. */
-    onBoard?: Partial<Assessed> | undefined;
+    onBoard?: (Partial<Assessed> & Pick<Mark, "regrades">) | undefined;
     /** Of a project's tests. */
     run?: RubricRun | undefined;
     /** Staff's, by step id. */
     comments?: Record<string, Comment[]> | undefined;
+    /** By step id. */
+    regrades?: Record<string, Regrade> | undefined;
 }
 
 export type Label =
@@ -140,8 +146,8 @@ export function readMark(
     if (unreadable === "newer") return { problem: `No mark for ${about}: a newer Drydock saved it. Update Drydock.` };
     if (savedIn === undefined) return { problem: `No mark for ${about}: its results are damaged.` };
     const evidence = evidenceIn(lesson, submission, handed, board);
-    const { arrivals, assessment, comments, run } = board?.evidence?.[submission.digest] ?? {};
-    const onBoard = assessment && { assessment, ...(comments && { comments }) };
+    const { arrivals, assessment, comments, run, regrades } = board?.evidence?.[submission.digest] ?? {};
+    const onBoard = assessment && { assessment, regrades, ...(comments && { comments }) };
     const mark: Mark = {
         lesson,
         submission,
@@ -153,6 +159,7 @@ export function readMark(
         onBoard,
         run,
         comments,
+        regrades,
     };
     const isOtherVersion = ![lesson, ...(lesson.revisions ?? [])].some(({ version }) => version === savedIn);
     if (isOtherVersion && Object.keys(countedIn(lesson, evidence).progress.passed).length === 0) {
@@ -172,9 +179,10 @@ export function assessMark(mark: Mark, marks: ReadonlyMap<string, GivenMark>): v
     const { assessment, comments } = assess(lesson, {
         revisionOf: item => marks.get(item)!.revision,
         marks,
-        reusable: () => [],
+        reusable: item =>
+            lesson.steps.find(({ id }) => id === item)!.scheme?.map((comment, id) => ({ ...comment, id })) ?? [],
         run,
-        submitted: commit && terms && { at: commit.at, terms },
+        submitted: commit && terms && { at: commit.at, terms: withLateDays(terms, commit.lateDays?.spent ?? 0) },
         adjustment: undefined,
     });
     const given = { ...onBoard?.assessment?.marks, ...assessment.marks };
@@ -196,7 +204,8 @@ export function commitNote({ submission }: Mark): string | undefined {
     const later = english("The repository has {count} later {count, plural, one {commit} other {commits}}.", {
         count: commit.later,
     });
-    return `Commit ${commit.id.slice(0, 12)} was marked.${commit.later > 0 ? ` ${later}` : ""}`;
+    const left = commit.lateDays && ` Late days left: ${commit.lateDays.left}.`;
+    return `Commit ${commit.id.slice(0, 12)} was marked.${commit.later > 0 ? ` ${later}` : ""}${left ?? ""}`;
 }
 
 function labelOf(steps: readonly StepMark[], isReplayed: boolean): Label {
@@ -233,11 +242,23 @@ function sentenceOn(mark: Mark, steps: readonly { id: string }[], text: string):
     return steps.length === 0 ? [] : [`${mark.lesson.id}, ${names.join(", ")}: ${text}`];
 }
 
+/** As sentences. */
+export const regradeNotes = (mark: Mark, state: "open" | "answered"): string[] =>
+    mark.lesson.steps.flatMap(step => {
+        const { request, answer } = new Map(Object.entries(mark.regrades ?? {})).get(step.id) ?? {};
+        if (answer === undefined || (answer === null) !== (state === "open")) return [];
+        return sentenceOn(
+            mark,
+            [step],
+            answer === null ? tidy(request!) : `regrade request answered (${tidy(answer)}).`,
+        );
+    });
+
 /** The overrides, decisions on flags and late passes, as sentences. */
 export function adjustmentsOf(mark: Mark): string[] {
     const { lesson, late } = mark;
     const { steps } = pointsOf(mark);
-    const penalty = mark.evidence.assessment?.latePenalty;
+    const { latePenalty: penalty, lateDays } = mark.evidence.assessment ?? {};
     const where = (test: (step: StepPoints) => boolean, text: string) =>
         sentenceOn(
             mark,
@@ -253,6 +274,12 @@ export function adjustmentsOf(mark: Mark): string[] {
                 ? []
                 : sentenceOn(mark, [step], `marked by hand, ${marked} of ${possible}.`);
         }),
+        ...regradeNotes(mark, "answered"),
+        ...(lateDays
+            ? [
+                  `${lesson.id}: ${english("{lateDays, plural, one {# late day} other {# late days}}", { lateDays })} spent.`,
+              ]
+            : []),
         ...(penalty ? [`${lesson.id}: late, ${penalty} % deducted.`] : []),
         ...where(({ copy }) => copy === "accepted", "accepted as the student's own work."),
         ...where(({ unverified }) => unverified === "accepted", "accepted without verification."),

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { GIT_PATH } from "../../shared/domain/class-git";
 import type { GitEndpoint } from "./projects/git-endpoint";
 import { projectHandlers } from "./projects/project-handlers";
+import { regradeHandlers } from "./projects/regrade-handlers";
 import { teamHandlers } from "./projects/teams/team-handlers";
 import { markingHandlers } from "./projects/marking-handlers";
 import { DrydockError, messageOf } from "../../shared/errors";
@@ -64,6 +65,7 @@ const handlers = {
     ...practiceHandlers,
     ...projectHandlers,
     ...markingHandlers,
+    ...regradeHandlers,
     ...teamHandlers,
 };
 

@@ -12,6 +12,7 @@ import type { Revisions } from "../api/feed";
 import { ALIVE_SECONDS } from "../api/limits";
 import { PROTOCOL, type About, type BoardStudent, type Settings, type StudentView, type Verifying } from "../api/model";
 import type { LessonWork } from "../api/work";
+import type { GradedLesson } from "../grades/marks";
 import { Feeds } from "./board/feeds";
 import { Presences } from "./board/presence";
 import { begunLessons, resultOf } from "./board/results";
@@ -67,6 +68,8 @@ export interface ClassroomParts {
     catalog: Catalog;
     roster: ClassRoster | undefined;
     sandboxes?: ClassSandboxes | undefined;
+    /** The instructor's copy of a served lesson, with what is not published. A portable folder has none. */
+    sourceOf?: ((lesson: string) => Promise<GradedLesson | undefined>) | undefined;
     /** Where students reach the server now; a laptop's address changes with its network. */
     addresses(): string[];
     /** Milliseconds since 1970. */
@@ -107,6 +110,10 @@ export class Classroom {
 
     now(): number {
         return this.parts.now();
+    }
+
+    async sourceOf(lesson: string): Promise<GradedLesson | undefined> {
+        return this.parts.sourceOf?.(lesson);
     }
 
     get isMain(): boolean {

@@ -15,6 +15,7 @@ import { ClassApi } from "./api";
 import { loadOutline } from "./assignments/pins";
 import { Catalog } from "./catalog";
 import { Classes } from "./classes";
+import type { ClassroomParts } from "./classroom";
 import { loadCourses, withClassCourses } from "./courses/serving";
 import { ClassDatabase } from "./data/database";
 import { addInstructorSecret, ensureClass, setTitle, type RosterFile } from "./data/settings";
@@ -51,6 +52,7 @@ export interface ClassOptions {
     relay?: RelayEndpoint | undefined;
     /** Replays challenges as their results arrive. */
     verifier?: Verifier | undefined;
+    sourceOf?: ClassroomParts["sourceOf"];
     /** Challenges outside exams count as reported, instead of being held until they are verified. */
     countsUnverified?: boolean | undefined;
     /** The folder for backups. Without it there are no daily ones, and others go into the data folder. */
@@ -127,6 +129,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             catalog,
             service,
             verifier,
+            sourceOf: options.sourceOf,
             countsUnverified,
             backups,
             addresses,

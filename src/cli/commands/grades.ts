@@ -52,7 +52,7 @@ export const grades: Command = {
     help: `npm run drydock -- grades FOLDER|ZIP|LIST [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
                           [--late POLICY] [--accept NAME]… [--refuse NAME]… [--accept-unverified] [--output FOLDER] [--work] [--json]
                           [--verify | --no-verify] [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]
-                          [--from-board | --from-students] [--due TIME [--late-percent N]] [--mirror] [--internet]
+                          [--from-board | --from-students] [--due TIME [--late-percent N] [--late-days N]] [--mirror] [--internet]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons; with --from-board, a zip from the board gets the board's marks. If a student handed in a
@@ -69,8 +69,9 @@ is a text or CSV file with a name and a git address in each line, and perhaps a 
 fresh machine. Results are saved in runs/, so a second run continues the first.
 
 ${MARKS_FILE} lists every item of projects and of lessons with written answers, with what it earns now. An item that earns nothing yet
-waits for staff, and holds the mark. Fill in Points and Comment for any item, save it as CSV UTF-8, and run the command again. A row
-that cannot be applied exactly stops the command before it writes anything. Each finished mark has a file in feedback/.
+waits for staff, and holds the mark. For any item, fill in Points or the ids of its Scheme, a Comment, and a Regrade request and its
+answer. Save it as CSV UTF-8, and run the command again. A row that cannot be applied exactly stops the command before it writes
+anything. Each finished mark has a file in feedback/.
 
 Exits with status 0 if it wrote the marks. Exits with 1 if it could not, if a step failed verification or could not be verified, or if
 a project's test needs review.
@@ -92,6 +93,8 @@ a project's test needs review.
   --due TIME            for git addresses: mark the last commit before this time, such as 2027-03-01T23:59 (local time, unless it
                         ends in Z or an offset). A later one in the column Commit is late. Students set their commits' dates themselves
   --late-percent N      deduct this percentage of a late commit's points for each day that has begun, as the board does
+  --late-days N         each student's budget. The list's column "Late days" has those that are spent on this project, which move
+                        its due date, and "Earlier late days" those spent before
   --from-board          you exported the hand-ins from the board yourself: apply its overrides, verdicts and marks
   --from-students       a student sent them: apply no such decisions. If the hand-ins hold any, one of the two is required
   --output FOLDER       where the results go (default: grades)
@@ -121,6 +124,7 @@ ${mirrorHelp}`,
             only,
             output,
             due: options.due,
+            lateDayBudget: options.lateDayBudget,
         });
         try {
             return await markAll(
@@ -255,6 +259,7 @@ function gradesOptions(argv: string[]) {
             "time-limit": { type: "string" },
             due: { type: "string" },
             "late-percent": { type: "string" },
+            "late-days": { type: "string" },
             "from-board": { type: "boolean", default: false },
             "from-students": { type: "boolean", default: false },
             ...sandboxFlags,
@@ -281,6 +286,9 @@ function gradesOptions(argv: string[]) {
     const percent = values["late-percent"];
     if (percent !== undefined && (!due || !/^(100|\d\d?(\.\d\d?)?)$/.test(percent)))
         throw usage("grades", "--late-percent takes a number from 0 to 100, and needs --due");
+    const budget = values["late-days"];
+    if (budget !== undefined && (!due || !/^\d{1,3}$/.test(budget)))
+        throw usage("grades", "--late-days takes a whole number, and needs --due");
     if (values["from-board"] && values["from-students"])
         throw usage("grades", "give either --from-board or --from-students");
 
@@ -296,6 +304,7 @@ function gradesOptions(argv: string[]) {
         sandboxes,
         stray,
         due,
+        lateDayBudget: budget === undefined ? undefined : Number(budget),
         terms: due && { due: due.getTime(), latePercent: Number(percent ?? 0) },
         isFromBoard: values["from-students"] ? false : values["from-board"] || undefined,
         mirror: mirrorSettings("grades", values),

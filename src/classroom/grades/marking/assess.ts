@@ -62,5 +62,6 @@ export function assess({ steps }: Pick<Outline, "steps">, work: StaffWork): Asse
         ];
     }
     const late = submitted && latePenalty(submitted.at, submitted.terms);
-    return { assessment: { marks, latePenalty: late, adjustment }, comments };
+    const lateDays = submitted?.terms.lateDays;
+    return { assessment: { marks, latePenalty: late, ...(lateDays && { lateDays }), adjustment }, comments };
 }

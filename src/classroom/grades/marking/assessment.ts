@@ -11,12 +11,14 @@ export const assessmentSchema = v.object({
     marks: v.record(v.string(), v.number()),
     /** Percent of the earned points, for all late days together. */
     latePenalty: v.optional(v.number()),
+    /** Spent from a budget. They cost no points. */
+    lateDays: v.optional(v.number()),
     /** Points added for one member of a team; negative to deduct. */
     adjustment: v.optional(v.object({ points: v.number(), note: v.string() })),
 });
 export type Assessment = v.InferOutput<typeof assessmentSchema>;
 
-const DAY = 24 * 60 * 60_000;
+export const DAY = 24 * 60 * 60_000;
 
 /** A day that has begun counts. */
 export const daysLate = (at: number, due: number | null): number =>
@@ -27,7 +29,13 @@ export interface Terms {
     due: number | null;
     /** For each late day. */
     latePercent: number;
+    /** Spent from a budget. `due` includes them. */
+    lateDays?: number;
 }
+
+/** Each late day that is spent moves the due date by 24 hours. */
+export const withLateDays = (terms: Terms, days: number): Terms =>
+    terms.due === null || days === 0 ? terms : { ...terms, due: terms.due + days * DAY, lateDays: days };
 
 /** Percent of the earned points, for work that was handed in at this time. */
 export const latePenalty = (at: number, { due, latePercent }: Terms): number =>

@@ -1,7 +1,8 @@
+import * as v from "valibot";
 import { msg, type Message } from "../../../shared/i18n/message";
 import { inEnglish } from "../../../shared/i18n/translate";
 import type { ItemResult, RubricRun } from "../../../course/project/results";
-import type { Comment, Feedback, ShownComment } from "../../api/feedback";
+import { regradeSchema, type Comment, type Feedback, type Regrade, type ShownComment } from "../../api/feedback";
 import type { Outline } from "../../outline/outline";
 import type { Assessment } from "./assessment";
 import type { LessonMark, StepMark } from "./mark";
@@ -11,6 +12,8 @@ export interface Explanations {
     /** By step id. */
     comments: Readonly<Record<string, Comment[]>>;
     assessment: Assessment | undefined;
+    /** By step id. */
+    regrades?: Readonly<Record<string, Regrade>> | undefined;
 }
 
 const NOT_OWN = msg("Not accepted as your own work.");
@@ -39,18 +42,25 @@ function withoutAdvice({ why = "", ...result }: ItemResult): ItemResult {
 export function feedbackOf(
     { title }: Outline,
     { points, possible, steps }: LessonMark,
-    { run, comments, assessment }: Explanations,
+    { run, comments, assessment, regrades = {} }: Explanations,
 ): Feedback {
-    const { latePenalty, adjustment } = assessment ?? {};
+    const { latePenalty, lateDays, adjustment } = assessment ?? {};
     const [results, written] = [new Map(Object.entries(run?.items ?? {})), new Map(Object.entries(comments))];
+    const disputes = new Map(Object.entries(regrades));
     const items = steps.map(step => ({
+        id: step.id,
         title: results.get(step.id)?.title ?? step.title,
         points: step.points,
         possible: step.possible,
         result: results.has(step.id) ? withoutAdvice(results.get(step.id)!) : undefined,
         comments: [...(written.get(step.id) ?? []), ...decisionsOn(step)],
+        ...(disputes.has(step.id) && { regrade: v.parse(regradeSchema, disputes.get(step.id)) }),
     }));
     const noteTexts: Message[] = [];
+    if (lateDays)
+        noteTexts.push(
+            msg("{days, plural, one {# late day was} other {# late days were}} spent on it.", { days: lateDays }),
+        );
     if (latePenalty)
         noteTexts.push(
             msg("Late: {percent, number} % of the points below are deducted.", { percent: Math.min(100, latePenalty) }),

@@ -23,6 +23,11 @@ export const markIn = ({ members }: SheetItem): Mark => members[0]!.mark;
 export const answersIn = ({ lesson, evidence }: Mark, { written = [] }: SheetItem["step"]): string[] =>
     written.map(question => countedIn(lesson, evidence).progress.answers[question] ?? "");
 
+export const schemeIds = ({ Scheme }: Cells): string[] =>
+    Scheme.toLowerCase()
+        .split(/[\s,;]+/)
+        .filter(Boolean);
+
 /** The letter keeps a spreadsheet from reading a number. */
 export function keyOf(owner: string, mark: Mark, step: SheetItem["step"]): string {
     const work = mark.lesson.project || !step.manual ? mark.submission.digest : answersIn(mark, step);

@@ -3,8 +3,8 @@ import { titleOf } from "../marks";
 import { numberIn } from "../roster/cells";
 import { indexBy } from "../roster/index-by";
 import { nameKey } from "../roster/names";
-import { isLesson, ItemNames, keyOf, markIn, readKey, type SheetItem } from "./items";
-import { encodingMistake, placeOf, refuseRows, type SavedRow, type SavedSheet } from "./rows";
+import { isLesson, ItemNames, keyOf, markIn, readKey, schemeIds, type SheetItem } from "./items";
+import { encodingMistake, placeOf, refuseRows, TYPED, typedIn, type SavedRow, type SavedSheet } from "./rows";
 
 /** In "To review": staff know that the row is not for the work that is marked. Release 1.2 wrote it by itself. */
 const NOT_COUNTED = /^not counted/i;
@@ -23,7 +23,8 @@ type Mistake = string;
 const isSame = (cell: string, written: string): boolean =>
     cell === written || (!cell.includes("%") && written !== "" && numberIn(cell) === Number(written));
 
-const hasTyped = ({ cells, extra }: SavedRow): boolean => [cells.Points, cells.Comment, ...extra].some(Boolean);
+const hasTyped = ({ cells, extra }: SavedRow): boolean =>
+    [...TYPED.map(column => cells[column]), ...extra].some(Boolean);
 
 function hasEdits({ cells }: SavedRow): boolean {
     const { outOf, earns } = readKey(cells.Key) ?? {};
@@ -33,7 +34,7 @@ function hasEdits({ cells }: SavedRow): boolean {
 
 function pointsMistake({ cells }: SavedRow, item: SheetItem): Mistake | undefined {
     const { Points: typed, "Out of": outOf, "Earns now": earns } = cells;
-    const { id, points: possible } = item.step;
+    const { points: possible } = item.step;
     const written = readKey(cells.Key);
     if (earns !== "" && !isSame(earns, written ? (written.earns ?? earns) : ""))
         return `"${earns}" was typed into Earns now, which is only a result. Type it into Points, and empty that cell.`;
@@ -44,15 +45,27 @@ function pointsMistake({ cells }: SavedRow, item: SheetItem): Mistake | undefine
         if (typed !== "")
             return `"${typed}" was given out of ${scale}, but the item now has ${possible} points. Set Out of to ${possible}, and give the Points out of ${possible}.`;
     }
-    if (typed === "") return undefined;
+    if (typed === "") return cells.Scheme === "" ? undefined : overrideMistake(cells.Scheme, "Scheme", item);
     const points = /^\d*[.,]?\d+$/.test(typed.normalize("NFKC")) ? numberIn(typed) : Number.NaN;
     if (!(points <= possible))
         return `Points has "${typed}", which must be a number from 0 to ${possible}, without a unit or a percent sign.`;
     if (/^[1-9]\d*[.,]\d{3}$/.test(typed) && points * 1000 <= possible)
         return `Points has "${typed}", which may be ${points} or ${Math.round(points * 1000)}. Type one of these.`;
-    return item.members.some(({ mark }) => Object.hasOwn(mark.evidence.overrides, id))
-        ? `"${typed}" would not count, because the board has an override for this item. Empty Points, and change it there.`
+    return overrideMistake(typed, "Points", item);
+}
+
+const overrideMistake = (typed: string, column: string, { members, step }: SheetItem): Mistake | undefined =>
+    members.some(({ mark }) => Object.hasOwn(mark.evidence.overrides, step.id))
+        ? `"${typed}" would not count, because the board has an override for this item. Empty ${column}, and change it there.`
         : undefined;
+
+function schemeMistake({ cells }: SavedRow, { step }: SheetItem): Mistake | undefined {
+    const known = step.scheme?.map(({ id }) => id) ?? [];
+    const unknown = schemeIds(cells).find(id => !known.includes(id));
+    if (unknown === undefined) return undefined;
+    return known.length === 0
+        ? `Scheme has "${unknown}", but the item has no marking scheme. Use Points and Comment.`
+        : `Scheme has "${unknown}", which is not in the item's marking scheme. Its comments are ${known.join(", ")}.`;
 }
 
 const described = (item: SheetItem): string => `${item.owner}, ${titleOf(markIn(item), item.step.id)}`;
@@ -96,7 +109,7 @@ export function matchRows({ rows, encoding }: SavedSheet, items: readonly SheetI
                 ? item
                 : `Its Key is that of ${described(item)}. Empty the Key, or restore Student and Item.`;
         if (NOT_COUNTED.test(cells["To review"]) || !lessons.some(one => isLesson(one, cells.Lesson))) return undefined;
-        const typed = `"${cells.Points || cells.Comment.slice(0, 40) || row.extra.join(" ").trim()}"`;
+        const typed = `"${typedIn(cells).slice(0, 40) || row.extra.join(" ").trim()}"`;
         const keep = 'To keep the row without counting it, type "Not counted" into To review.';
         return named.length > 0
             ? `${typed} was typed for work that has since changed, or cannot be read now. To count it for the new work, empty its Key. ${keep}`
@@ -109,7 +122,7 @@ export function matchRows({ rows, encoding }: SavedSheet, items: readonly SheetI
         const item = itemOf(row);
         if (typeof item === "string") return item;
         const garbled = encodingMistake(
-            [...(item ? [row.cells.Comment] : Object.values(row.cells)), ...row.extra],
+            [...(item ? TYPED.map(column => row.cells[column]) : Object.values(row.cells)), ...row.extra],
             encoding,
         );
         if (garbled !== undefined) return garbled;
@@ -117,7 +130,7 @@ export function matchRows({ rows, encoding }: SavedSheet, items: readonly SheetI
         const rival = matched.applied.get(item);
         if (rival) return `Row ${rival.number} is for the same item. Delete one of the two.`;
         if (hasTyped(row)) matched.applied.set(item, row);
-        return pointsMistake(row, item);
+        return schemeMistake(row, item) ?? pointsMistake(row, item);
     }
 
     refuseRows(

@@ -10,17 +10,17 @@ import { readSheet } from "../roster/sheet";
 
 export const MARKS_FILE = "marks.csv";
 
-export const COLUMNS = [
-    "Student",
-    "Lesson",
-    "Item",
-    "To review",
-    "Earns now",
-    "Out of",
-    "Points",
-    "Comment",
-    "Key",
-] as const;
+/** Those that staff fill in. */
+export const TYPED = ["Points", "Comment", "Scheme", "Regrade request", "Regrade answer"] as const;
+
+export const COLUMNS = ["Student", "Lesson", "Item", "To review", "Earns now", "Out of", ...TYPED, "Key"] as const;
+
+/** Release 1.2 did not write them. */
+const OPTIONAL: readonly string[] = ["Earns now", "Scheme", "Regrade request", "Regrade answer"];
+
+/** They can have several lines. */
+const TEXTS = ["To review", "Comment", "Regrade request", "Regrade answer"] as const;
+
 export type Cells = Record<(typeof COLUMNS)[number], string>;
 
 export interface SavedRow {
@@ -61,6 +61,9 @@ export function refuseRows(mistakes: readonly string[]): void {
     );
 }
 
+/** The first cell that staff have filled in, which identifies the row to them. */
+export const typedIn = (cells: Cells): string => TYPED.map(column => cells[column]).find(Boolean) ?? "";
+
 export const placeOf = ({ number, cells }: SavedRow): string =>
     `Row ${number} (${[cells.Student, cells.Item].filter(Boolean).join(", ") || "no student"})`;
 
@@ -89,8 +92,7 @@ export function readRows(saved: Uint8Array): SavedSheet {
     const header = rows[at]?.map(headingKey) ?? [];
     for (const column of COLUMNS.toReversed()) {
         const count = header.filter(heading => heading === headingKey(column)).length;
-        // release 1.2 did not write it
-        if (count === 0 && column !== "Earns now")
+        if (count === 0 && !OPTIONAL.includes(column))
             throw refusal(`${MARKS_FILE} has no column "${column}".`, "Restore it, or delete the file to start again.");
         if (count > 1) throw refusal(`${MARKS_FILE} has ${count} columns "${column}".`, "Rename all but one.");
     }
@@ -104,7 +106,7 @@ export function readRows(saved: Uint8Array): SavedSheet {
         const cells = Object.fromEntries(
             COLUMNS.map(column => {
                 const cell = row[header.indexOf(headingKey(column))];
-                return [column, column === "Comment" || column === "To review" ? textIn(cell) : valueOf(cell)];
+                return [column, TEXTS.some(one => one === column) ? textIn(cell) : valueOf(cell)];
             }),
         ) as Cells;
         const one = { number: index + 1, cells, extra: added.map(place => textIn(row[place])) };

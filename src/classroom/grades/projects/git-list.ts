@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import pLimit from "p-limit";
 import { DrydockError } from "../../../shared/errors";
+import { withLateDays } from "../marking/assessment";
 import { headingKey, isBlank, isFilled, valueOf, type Row } from "../roster/cells";
 import { GROUP, rolesByHeading, SECTION, type Role } from "../roster/columns";
 import { isMisread } from "../roster/encoding";
@@ -10,6 +11,7 @@ import { indexBy } from "../roster/index-by";
 import { tidy } from "../roster/names";
 import { findHeader, readSheet } from "../roster/sheet";
 import { cloneCommit } from "./clone";
+import { isLateDays, lateDaysIn, type Deadline } from "./late-days";
 import type { Upload } from "./uploads";
 
 const ADDRESS = /^((https?|ssh|git):\/\/|\w[\w.-]*@\w[\w.-]*:)\S+$/;
@@ -53,7 +55,12 @@ function listedIn(
         );
     if (address === undefined) return undefined;
     const commit = isBlank(row[at] ?? "") ? "" : row[at]!.replace(/^https?:.*\/commits?\//, "");
-    return { row, address, commit, others: row.filter((cell, place) => cell && place !== at && !isAddress(cell)) };
+    return {
+        row,
+        address,
+        commit,
+        others: row.filter((cell, place) => cell && place !== at && !isAddress(cell) && !isLateDays(headings[place])),
+    };
 }
 
 /** An address may have a password, and goes into the report. */
@@ -91,7 +98,7 @@ function ownerIn(all: readonly Listed[], header: Row): (listed: Listed) => { nam
 export function uploadsListed(
     list: Uint8Array,
     folder: string,
-    due: Date | undefined,
+    deadline: Deadline,
 ): { uploads: Upload[]; ignored: string[] } {
     const sheet = readSheet(list, { name: "The list" });
     const rows = sheet.rows
@@ -128,6 +135,9 @@ export function uploadsListed(
             .split(/[/:]/)
             .slice(-2)
             .join("/");
+        const lateDays = lateDaysIn(one.row, found.indexOf(one) + 1, headings, deadline);
+        const terms = withLateDays({ due: deadline.due?.getTime() ?? null, latePercent: 0 }, lateDays?.spent ?? 0);
+        const due = terms.due === null ? undefined : new Date(terms.due);
         let clone: ReturnType<typeof cloneCommit> | undefined;
         const cloned = () =>
             (clone ??= inTurn(() => cloneCommit(one.address, join(folder, String(index)), { named: one.commit, due })));
@@ -136,7 +146,7 @@ export function uploadsListed(
             id,
             submitter: { name: name || repository, folders: one.others },
             entries: async () => (await cloned()).entries,
-            commit: async () => (await cloned()).commit,
+            commit: async () => ({ ...(await cloned()).commit, ...(lateDays && { lateDays }) }),
         };
     });
     const ignored = rows.filter((row, at) => row !== header && !found[at] && row.some(isFilled));

@@ -14,15 +14,14 @@ import { tidy } from "../roster/names";
 import type { Submission, Submissions } from "../submissions/submissions";
 import { folderEntries, zipFileEntries } from "./entries";
 import { uploadsListed } from "./git-list";
+import type { Deadline } from "./late-days";
 import { findProject, type WantedProject } from "./project-files";
 import { uploadsIn, type Upload } from "./uploads";
 
-export interface ProjectSource extends WantedProject {
+export interface ProjectSource extends WantedProject, Deadline {
     lesson: Outline;
     /** The folder of the results. It is not read. */
     output: string;
-    /** For a list of git addresses. */
-    due: Date | undefined;
 }
 
 /** Submissions in memory at once. */
@@ -76,7 +75,7 @@ async function uploadsAt(
     const isFolder = (await stat(source)).isDirectory();
     if (source.endsWith(HAND_IN_ENDING)) return undefined;
     if (!isFolder && !/\.zip$/i.test(source)) {
-        const listed = uploadsListed(await readFile(source), clones, project.due);
+        const listed = uploadsListed(await readFile(source), clones, project);
         await mkdir(clones, { mode: 0o700 });
         return listed;
     }

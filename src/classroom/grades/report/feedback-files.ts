@@ -21,7 +21,7 @@ export async function writeFeedback(folder: string, students: readonly GradedStu
     for (const id of new Set(marks.map(({ lesson }) => lesson.id)))
         await rm(join(folder, folderName(id)), { recursive: true, force: true });
     for (const { student, ...own } of marks) {
-        const { lesson, evidence, late, run, comments = {} } = own;
+        const { lesson, evidence, late, run, comments = {}, regrades } = own;
         const mark = markLesson(lesson, evidence, { late });
         if (mark.held) continue;
         const stem = join(folder, folderName(lesson.id), folderName(`${student.name} ${student.id}`));
@@ -29,7 +29,7 @@ export async function writeFeedback(folder: string, students: readonly GradedStu
         for (let number = 2; taken.has(path); number++) path = `${stem}-${number}.txt`;
         taken.add(path);
         await mkdir(dirname(path), { recursive: true });
-        const feedback = feedbackOf(lesson, mark, { run, comments, assessment: evidence.assessment });
+        const feedback = feedbackOf(lesson, mark, { run, comments, regrades, assessment: evidence.assessment });
         await writeOutput(path, feedbackText({ ...feedback, notes: feedback.notes.concat(commitNote(own) ?? []) }));
     }
     return taken.size > 0;

@@ -1,6 +1,6 @@
 import { sumPoints } from "../../../course/runner/scoring/score";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
-import { commitNote, pointsOf } from "../marks";
+import { commitNote, pointsOf, regradeNotes } from "../marks";
 import { describe } from "../roster/match";
 import { fullName } from "../students";
 import { adjustmentNotes, possibleTotal, problemsOf } from "./tables";
@@ -37,6 +37,10 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
         ...section("Other files, which were ignored", ignored),
         ...section("Overrides and late work", sentences(adjustmentNotes)),
         ...section("Rows of marks.csv that are kept, and do not count", grades.uncounted ?? []),
+        ...section(
+            "Open regrade requests",
+            sentences(({ marks }) => [...marks.values()].flatMap(mark => regradeNotes(mark, "open"))),
+        ),
         ...section("To review", sentences(problemsOf)),
         ...section(
             "Possible copies",

@@ -39,6 +39,8 @@ export interface MarkedCommit {
     /** How many commits of any branch are newer. */
     later: number;
     isLate: boolean;
+    /** If there is a budget. */
+    lateDays?: { spent: number; left: number };
 }
 
 export interface FileProblem {

@@ -11,6 +11,8 @@ import { lessonsOf } from "../data/progress";
 import { failuresOf } from "../data/transcripts";
 import { evidenceOf } from "../evidence";
 import { assessedWork } from "../projects/assessed-work";
+import { regradesOf } from "../projects/data/regrades";
+import { alone } from "../projects/data/teams";
 
 const WORST_FIRST: readonly Lateness[] = ["late", "reported-on-time"];
 
@@ -37,13 +39,15 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
     const mark = markLesson(lesson, evidence, { late: "count" });
     const failures = failuresOf(db, key);
     const tests = new Map(Object.entries(testsOf(db, student, lesson)));
+    const regrades = evidence.assessment && regradesOf(db, alone(key));
 
     const steps: Record<string, StepResult> = {};
     for (const step of mark.steps) {
         const { id, points: earned, help, timing, lateness = "on-time", verdict, unverified, copy, override } = step;
         const failure = failures.get(id);
         const test = tests.get(id);
-        if (!timing && !failure && !override && !hadHelp(help)) continue;
+        const regrade = regrades?.get(id);
+        if (!timing && !failure && !regrade && !override && !hadHelp(help)) continue;
         const first = timing?.counted !== timing?.first && timing?.first;
         steps[id] = {
             earned,
@@ -57,6 +61,7 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
             ...(step.unmarked && { unmarked: true }),
             ...(step.marked !== undefined && { isMarked: true }),
             ...(isMarkedDown(step) && { isMarkedDown: true }),
+            ...(regrade?.answer === null && { disputed: { at: regrade.at, request: regrade.request } }),
             ...(test && { test: { status: test.status, ...(test.title !== undefined && { title: test.title }) } }),
             ...(override && { override: evidence.overrides[id]! }),
         };

@@ -1,4 +1,5 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
+import { policyTables } from "../projects/policy-tables";
 import { runTables } from "../projects/run-tables";
 import { submissionTables } from "../projects/submission-tables";
 import { projectTables } from "../projects/tables";
@@ -150,5 +151,5 @@ export const migrations: readonly string[] = [
     practiceTables,
     markingTables + announcementTables,
     projectTables,
-    submissionTables + runTables + countedPassesTables,
+    submissionTables + runTables + countedPassesTables + policyTables,
 ];

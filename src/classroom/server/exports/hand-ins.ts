@@ -4,6 +4,7 @@ import type { ServerResponse } from "node:http";
 import { isDeepStrictEqual } from "node:util";
 import { Zip, ZipPassThrough } from "fflate";
 import * as v from "valibot";
+import { regradeSchema } from "../../api/feedback";
 import { readSelection } from "../../../course/workspace/transfer/incoming";
 import { assessedWork } from "../projects/assessed-work";
 import { encodeText } from "../../../shared/bytes/bytes";
@@ -180,6 +181,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
                 assessment: evidence.assessment,
                 run: assessed?.run,
                 comments: assessed?.comments,
+                regrades: assessed && v.parse(v.record(v.string(), regradeSchema), assessed.regrades),
             };
             outlines.set(lesson.id, v.parse(outlineSchema, lesson));
             yield* ready.splice(0);

@@ -10,6 +10,7 @@ import type { ClassDatabase } from "../data/database";
 import { loadRecord } from "../data/progress";
 import { revisionOf } from "../secrets";
 import { commentsFor, handMarksOf, type MarkedWork, type StoredMark } from "./data/hand-marks";
+import { regradesOf, type StoredRegrade } from "./data/regrades";
 import { isTeamReleased, termsOf } from "./data/releases";
 import { membersOf } from "./data/repositories";
 import { runOf, similarTo } from "./data/runs";
@@ -31,6 +32,7 @@ export interface AssessedWork extends Explanations {
     marks: ReadonlyMap<string, StoredMark>;
     assessment: Assessment;
     isReleased: boolean;
+    regrades: Record<string, StoredRegrade>;
 }
 
 function answersOf(db: ClassDatabase, student: number, lesson: CatalogLesson): Record<string, string> {
@@ -70,7 +72,20 @@ export function assessedWork(db: ClassDatabase, student: number, lesson: Catalog
         submitted: submission && { at: submission.at, terms },
         adjustment: submission && adjustmentOf(db, key),
     });
-    return { ...assessed, team, terms, submission, run, marked, answers, revisionOf: revision, marks, isReleased };
+    const regrades = Object.fromEntries(regradesOf(db, team));
+    return {
+        ...assessed,
+        team,
+        terms,
+        submission,
+        run,
+        marked,
+        answers,
+        revisionOf: revision,
+        marks,
+        isReleased,
+        regrades,
+    };
 }
 
 /** In place of what the student's page has sent. */

@@ -22,6 +22,7 @@ import { pushesOf } from "./data/repositories";
 import { adjustmentOf, settingsOf } from "./data/settings";
 import { costAt, laterHeads } from "./data/submissions";
 import { keysOf } from "./data/teams";
+import { importSchemes } from "./schemes";
 
 export type MarkingRoute =
     `board/${"marking" | "submitted" | "submitted-file" | "mark-item" | "add-comment" | "change-comment"}`;
@@ -44,6 +45,7 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
         const { db, catalog } = room;
         const lesson = markedLesson(room, id);
         const { written = [] } = itemOf(lesson, step);
+        await importSchemes(room, id);
         const begun = new Set(studentsIn(db, id));
         const students = visibleStudents(db, staff, undefined).filter(student => begun.has(student.id));
         const example = written.length > 0 && students.length > 0 ? await catalog.example(id) : undefined;
@@ -59,6 +61,7 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
             )!;
             if (own.passedAt === undefined) continue;
             const [mark, submission] = [work.marks.get(step), work.submission];
+            const regrade = Object.hasOwn(work.regrades, step) ? work.regrades[step] : undefined;
             const members = work.team.members.filter(member => isVisible(db, staff, member));
             rows.push({
                 students: members,
@@ -77,6 +80,9 @@ export const markingHandlers: HandlersOf<Pick<typeof projectRoutes, MarkingRoute
                 mark: mark ? { ...mark, isOutdated: own.marked === undefined } : null,
                 points: own.unmarked ? null : (own.marked ?? own.points),
                 isReleased: work.isReleased,
+                regrade: regrade
+                    ? { request: regrade.request, answer: regrade.answer, at: regrade.at, points: regrade.points }
+                    : null,
                 adjustments: members.flatMap(member => {
                     const adjustment = adjustmentOf(db, { student: member, lesson: id });
                     return adjustment ? { student: member, ...adjustment } : [];

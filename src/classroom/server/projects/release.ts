@@ -1,23 +1,38 @@
 /** Releasing marks and withdrawing them, a team at a time. Everything runs inside a `write`. */
 import type { ParsedRequest, ResponseOf } from "../../api/routes";
+import { daysLate } from "../../grades/marking/assessment";
 import { markLesson } from "../../grades/marking/mark";
 import { studentsIn } from "../assignments/pins";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
+import type { ClassDatabase } from "../data/database";
 import { addMarkEvent } from "../data/mark-events";
 import type { Staff } from "../data/staff";
 import { studentById } from "../data/students";
 import { evidenceOf } from "../evidence";
 import { refusal } from "../refusal";
 import { assessedWork, teamIn } from "./assessed-work";
-import { isLocked, isTeamReleased, release, setResultsSeen, termsOf, withdraw } from "./data/releases";
+import { setLateDays, spentOn } from "./data/late-days";
+import { assignedTerms, isLocked, isTeamReleased, release, setResultsSeen, termsOf, withdraw } from "./data/releases";
 import { repositoryOf } from "./data/repositories";
+import { submissionOf } from "./data/submissions";
 import { keysOf, type Team } from "./data/teams";
+
+/** Gives back the late days that the submission did not need. */
+function releaseTeam(db: ClassDatabase, team: Team, at: number): void {
+    const days = daysLate(submissionOf(db, team)?.at ?? 0, assignedTerms(db, team).due);
+    if (days < spentOn(db, team)) {
+        setLateDays(db, team, days);
+        for (const key of keysOf(team))
+            addMarkEvent(db, key, { at, by: null, change: { kind: "late-days", days, isReturn: true } });
+    }
+    release(db, team, at);
+}
 
 function setReleased(room: Classroom, team: Team, released: boolean, { name: by }: Staff): void {
     const [db, at] = [room.db, room.now()];
     if (isTeamReleased(db, team) === released) return;
-    if (released) release(db, team, at);
+    if (released) releaseTeam(db, team, at);
     else withdraw(db, team);
     for (const key of keysOf(team)) addMarkEvent(db, key, { at, by, change: { kind: "release", released } });
 }
@@ -90,5 +105,5 @@ export function followExtension(
             );
         setReleased(room, team, false, staff);
         setResultsSeen(db, team, false);
-    } else if (isTeamReleased(db, team)) release(db, team, room.now());
+    } else if (isTeamReleased(db, team)) releaseTeam(db, team, room.now());
 }

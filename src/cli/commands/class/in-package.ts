@@ -1,4 +1,6 @@
 /** `class` in a checkout or an installed package. */
+import { lessonInFiles, readCatalog, type SourceLesson } from "../../../classroom/verify/catalog";
+import { courseOf, examCourseId } from "../../../course/format/lesson-address";
 import { projectVersion } from "../../../shared/node/project";
 import { servedMirror } from "../../../hosting/mirror/route";
 import { RelayEndpoint } from "../../../hosting/relay/endpoint";
@@ -32,6 +34,10 @@ export async function runInPackage(
         publishing,
         folders?.filter(folder => !published.includes(folder)),
     );
+    const sourceOf = async (id: string): Promise<SourceLesson | undefined> => {
+        const exam = examSources.find(({ about }) => examCourseId(about.id) === courseOf(id));
+        return exam ? lessonInFiles(exam, id) : (await readCatalog(published)).find(id);
+    };
     const version = projectVersion();
     const mirror = await openMirror(mirroring);
     const relays = await openRelays(mirroring);
@@ -46,7 +52,7 @@ export async function runInPackage(
             packs: image.options.packs,
         });
         await runClass(
-            { ...settings, sandboxes, relay, exams, verifier: openVerifier?.({ published, examSources }) },
+            { ...settings, sandboxes, relay, exams, sourceOf, verifier: openVerifier?.({ published, examSources }) },
             await publish({
                 ...image.options,
                 ...servedMirror(mirror),

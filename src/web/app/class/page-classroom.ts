@@ -88,6 +88,14 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
         await this.#signedIn().client.call("submit", { lesson, commit, cost });
     }
 
+    async spendLateDays(lesson: string, days: number): Promise<void> {
+        await this.#signedIn().client.call("spend-late-days", { lesson, days });
+    }
+
+    async requestRegrade(lesson: string, step: string, request: string): Promise<void> {
+        await this.#signedIn().client.call("request-regrade", { lesson, step, request });
+    }
+
     async confirmTeammate(lesson: string, teammate: number): Promise<void> {
         await this.#signedIn().client.call("confirm-teammate", { lesson, teammate });
     }

@@ -79,7 +79,7 @@
 {:else if board && dialog?.kind === "statistics"}<StatisticsDialog {board} {onclose} />
 {:else if board && dialog?.kind === "marking"}<Later
         load={() => import("./marking/MarkingDialog.svelte")}
-        props={{ board, onclose }}
+        props={{ board, at: dialog.at, onclose }}
     />
 {:else if board && dialog?.kind === "present"}<PresentDialog {onclose} />
 {:else if board && dialog?.kind === "help" && student}

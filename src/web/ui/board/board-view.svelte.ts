@@ -17,7 +17,8 @@ import { inSection, sectionsOf } from "./model/sections";
 
 export type BoardDialog =
     | { kind: "join" | "assignments" | "courses" | "exams" | "export" | "people" }
-    | { kind: "announcements" | "present" | "statistics" | "marking" }
+    | { kind: "announcements" | "present" | "statistics" }
+    | { kind: "marking"; at?: { student: number; lesson: string; step: string } }
     | { kind: "help"; student: number; report?: string | undefined }
     | { kind: "student"; student: number; lesson: string | undefined; step?: string | undefined };
 

@@ -1,5 +1,6 @@
 <!-- Below the header of every page: who is watching or asks to, the terminal that is presented, new feedback and unread messages. -->
 <script lang="ts">
+    import Sentence from "../lesson/Sentence.svelte";
     import { msg, type Message } from "../../../shared/i18n/message";
     import { t } from "../../../shared/i18n/translate";
     import type { SharingState } from "../../../classroom/api/live/sharing";
@@ -125,7 +126,7 @@
                         {bdi}
                     /></b
                 >
-                <bdi>{excerpt(unread[0].text)}</bdi>
+                <bdi><Sentence text={excerpt(unread[0].text)} /></bdi>
             </p>
             <button class="button" onclick={() => (view.dialog = { kind: "messages" })}
                 >{t("Read {count, plural, one {# message} other {# messages}}", { count: unread.length })}</button

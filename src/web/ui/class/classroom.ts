@@ -89,6 +89,9 @@ export interface Classroom extends Readable<ClassState> {
     ownWork(lesson: string): Promise<OwnWork>;
     /** Makes a later push the submission. `cost`: the percentage that the student was shown. */
     submit(lesson: string, commit: string, cost: number): Promise<void>;
+    /** `days`: all that are to be spent on the project. */
+    spendLateDays(lesson: string, days: number): Promise<void>;
+    requestRegrade(lesson: string, step: string, request: string): Promise<void>;
     confirmTeammate(lesson: string, teammate: number): Promise<void>;
     /** A new one, for git on the student's own computer. */
     gitPassword(): Promise<string>;

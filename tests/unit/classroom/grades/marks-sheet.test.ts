@@ -203,3 +203,17 @@ test("a sheet that cannot be replaced stays as staff left it", async () => {
     await expect(run()).rejects.toMatchObject({ code: "output.cannot-write" });
     expect(readFileSync(path)).toEqual(before);
 });
+
+test("a marking scheme and a regrade reach the mark and the feedback", async () => {
+    const { read, type, totals, output, expectRefusal } = await marked();
+    expect(read().find(({ Item }) => Item === REPORT)!["To review"]).toContain("no-other: It compares");
+    type(REPORT, { Scheme: "no-raeson" });
+    await expectRefusal("Its comments are no-reason, no-other.");
+    type(REPORT, { Scheme: "No-reason; no-other", "Regrade request": "It names Alpine." });
+    expect(await totals()).toEqual([65, null, null]);
+    const feedback = () => readFileSync(join(output, "feedback/web-work-site/ada-aho-1001.txt"), "utf8");
+    expect(feedback()).toContain("has not been answered yet");
+    type(REPORT, { Scheme: "no-reason", "Regrade answer": "So it does." });
+    expect(await totals()).toEqual([70, null, null]);
+    expect(feedback()).toContain("(−10 points)\n  Regrade request: It names Alpine.\n  Answer: So it does.");
+});

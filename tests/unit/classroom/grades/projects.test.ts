@@ -130,7 +130,7 @@ test("a second run tests only what changed, takes the marks from the sheet, and 
     await expect(grade(source, output)).rejects.toThrow(
         '(Ben Bo, Your report): "12,5" was typed for work that has since changed',
     );
-    writeFileSync(sheet, readFileSync(sheet, "utf8").replace(";Ben Bo.zip;", ";Not counted;"));
+    writeFileSync(sheet, readFileSync(sheet, "utf8").replace(/;"Ben Bo.zip[^"]*";/, ";Not counted;"));
     expect((await grade(source, output)).students.map(({ total }) => total)).toEqual([92.5, null]);
     expect(tested).toHaveLength(3);
     expect(readFileSync(sheet, "utf8")).toMatch(/Ben Bo.*Not counted.*Too short/);
@@ -242,6 +242,21 @@ test("a list's starter is nobody's work, and its column Commit says what is mark
     const late = await grade(list, output, "--due", "2027-01-02T00:00Z", "--late-percent", "10");
     expect(late.points).toMatchObject({ Ada: 60, Ben: 60, Cem: 64 });
     expect(readdirSync(output).sort()).toEqual(["grades.csv", "marks.csv", "report.html", "runs"]);
+
+    const address = `${host}${repository}/.git`;
+    const spending = (...cells: string[]) =>
+        writeFileSync(
+            list,
+            ["Name,Commit,Late days,Earlier late days,Repository", ...cells.map(row => `${row},${address}`)].join("\n"),
+        );
+    const terms = ["--due", "2027-01-02T00:00Z", "--late-percent", "10", "--late-days", "3"];
+    spending("Ada,,2,1", "Ben,,,", `Cem,${last},1,`);
+    const spent = await grade(list, output, ...terms);
+    expect(spent.points).toEqual({ Ada: 80, Ben: 60, Cem: 72 });
+    expect(spent.students[2]!.notes.join()).toContain("Late days left: 2.");
+    await expect(grade(list, output, ...terms.slice(0, 4))).rejects.toThrow("Row 2 of the list spends late days");
+    spending("Ada,,2,2");
+    await expect(grade(list, output, ...terms)).rejects.toThrow("spends more late days (2) than are left (1)");
 
     writeFileSync(list, `Ada,${host}/starter,${host}/own`);
     await expect(grade(list)).rejects.toThrow("Row 1 of the list has two addresses");

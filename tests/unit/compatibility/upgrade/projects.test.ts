@@ -36,7 +36,11 @@ test.each(releasesWith("project-class"))(
             const { repository, feedback } = await ownWork(as(name));
             expect(repository).toMatchObject(work.repository!);
             // Cem joined after the release, and had a mark without feedback
-            expect(feedback).toEqual(name === "Cem" ? expected.students.Ada!.work.feedback : work.feedback);
+            // that release gave no ids
+            const items = feedback?.items.map(({ id: _, ...item }) => item);
+            expect(feedback && { ...feedback, items }).toEqual(
+                name === "Cem" ? expected.students.Ada!.work.feedback : work.feedback,
+            );
         }
         const { commit } = expected.students.Ada!.work.repository!.submission!;
         expect(await git(await cloneFor(room, as("Ben")), ["rev-parse", "HEAD~"])).toBe(commit);

@@ -15,6 +15,8 @@ export interface Grade extends GradeKey {
     workedAt: number | null;
     /** null for a grade of an earlier release that has not been queued since. */
     basis: Basis | null;
+    /** The answers to regrade requests. */
+    comment: string | null;
 }
 
 export interface DueGrade extends Grade {
@@ -38,19 +40,20 @@ export const staysComplete = (db: ClassDatabase, { student, link }: GradeKey, ea
 
 /** Queues a mark, or holds it for the reason given. An unchanged one stays as it is, unless it was completed later. */
 export function putGrade(db: ClassDatabase, grade: Grade, held: string | null): void {
-    const { student, link, earned, possible, complete, workedAt, basis } = grade;
+    const { student, link, earned, possible, complete, workedAt, basis, comment } = grade;
     db.run(
-        `INSERT INTO lti_grades (student, link, earned, possible, complete, state, reason)
-            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT DO UPDATE
-            SET earned = ?3, possible = ?4, complete = ?5, state = ?6, reason = ?7, failures = 0, retry_at = 0,
+        `INSERT INTO lti_grades (student, link, earned, possible, complete, state, reason, comment)
+            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?10) ON CONFLICT DO UPDATE
+            SET earned = ?3, possible = ?4, complete = ?5, state = ?6, reason = ?7, comment = ?10, failures = 0, retry_at = 0,
                 stays_complete = stays_complete AND earned = ?3
-            WHERE (earned, possible, complete, iif(state = 'held', reason, NULL)) IS NOT (?3, ?4, ?5, ?7)
+            WHERE (earned, possible, complete, iif(state = 'held', reason, NULL), comment) IS NOT (?3, ?4, ?5, ?7, ?10)
                 OR ?5 AND ?8 > worked_at OR ?9 != basis`,
         ...[student, link, earned, possible, complete],
         held === null ? "waiting" : "held",
         held,
         workedAt,
         basis,
+        comment,
     );
     // apart, because a grade that was stored without these must not be sent again for gaining them
     const sql = `UPDATE lti_grades SET worked_at = ?1, basis = ?2 WHERE (worked_at, basis) IS NOT (?1, ?2) AND ${ONE}`;
@@ -65,7 +68,7 @@ export function holdUnsent(db: ClassDatabase, { student, link }: GradeKey, reaso
 export const nextDue = (db: ClassDatabase, now: number): DueGrade | undefined =>
     db.get<DueGrade>(
         `SELECT student, link, earned, possible, complete, user, tried_at AS triedAt, failures,
-                worked_at AS workedAt, submitted_at AS submittedAt, overwrites, basis
+                worked_at AS workedAt, submitted_at AS submittedAt, overwrites, basis, comment
             FROM lti_grades JOIN lti_students USING (student)
             WHERE state = 'waiting' AND retry_at <= ? ORDER BY failures, tried_at LIMIT 1`,
         now,

@@ -46,7 +46,7 @@ export async function isChangedInLms(
 export async function deliver(
     client: PlatformClient,
     lineItem: string,
-    { user, earned, possible, complete, workedAt, submittedAt, basis }: DueGrade,
+    { user, earned, possible, complete, workedAt, submittedAt, basis, comment }: DueGrade,
     { at, now }: { at: number; now: number },
 ): Promise<void> {
     const score: Score = {
@@ -55,7 +55,7 @@ export async function deliver(
         possible,
         at,
         isComplete: complete === 1,
-        comment: COMMENTS[basis ?? "none"],
+        comment: [COMMENTS[basis ?? "none"], comment].filter(Boolean).join("\n\n") || undefined,
         // Canvas refuses a time in the future
         workedAt: workedAt === null ? null : Math.min(workedAt, now),
         isNewSubmission: complete === 1 && workedAt !== null && workedAt > (submittedAt ?? -Infinity),

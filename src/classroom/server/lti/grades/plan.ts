@@ -4,6 +4,7 @@ import { productOf } from "../../../lti/products";
 import type { Classroom } from "../../classroom";
 import { examWith } from "../../exams/exam-list";
 import { markOf } from "../../marks";
+import { feedbackFor } from "../../projects/own-work";
 import { linksOf, policyOf, type Link } from "../data/course";
 import { hasGrade, holdUnsent, putGrade, staysComplete } from "../data/grades";
 import { isLmsStudent } from "../data/people";
@@ -83,6 +84,12 @@ function attemptAt({ db }: Classroom, student: number, [lesson]: readonly string
     return exam && db.get<Started>(sql, exam.id, student);
 }
 
+const regradeAnswers = ({ db, catalog }: Classroom, student: number, lessons: readonly string[]): string[] =>
+    lessons
+        .flatMap(id => catalog.lesson(id) ?? [])
+        .flatMap(lesson => feedbackFor(db, student, lesson)?.items ?? [])
+        .flatMap(({ title, regrade }) => (regrade?.answer ? `Regrade of "${title}": ${regrade.answer}` : []));
+
 /** Brings a student's queued grades up to date. Inside `ClassDatabase.write`. */
 export function queueMarks(room: Classroom, student: number, { policy, links }: Plan): void {
     const { db } = room;
@@ -107,6 +114,7 @@ export function queueMarks(room: Classroom, student: number, { policy, links }: 
             complete: Number(isComplete || isExam || mark.isFinal),
             workedAt: mark.workedAt ?? attempt?.startedAt ?? null,
             basis: mark.basis,
+            comment: regradeAnswers(room, student, lessons).join("\n\n") || null,
         };
         putGrade(db, grade, isWithheld ? "The exam's results are not released." : mark.held && HELD[mark.held]);
     }

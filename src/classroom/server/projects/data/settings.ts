@@ -6,16 +6,26 @@ import type { WorkKey } from "../../data/progress";
 
 const OF_WORK = "WHERE student = ? AND lesson = ?";
 
+const USUAL_REGRADE_DAYS = 7;
+
 export function settingsOf(db: ClassDatabase, lesson: string): ProjectSettings {
-    const row = db.get<{ late_percent: number; is_individual: number }>(
-        "SELECT * FROM projects WHERE lesson = ?",
+    const { isIndividual, ...settings } = db.get<
+        Omit<ProjectSettings, "isIndividual"> & { isIndividual: number | null }
+    >(
+        `SELECT ifnull(late_percent, 0) AS latePercent, is_individual AS isIndividual, late_day_budget AS lateDayBudget,
+                most_late_days AS mostLateDays, ifnull(regrade_days, ${USUAL_REGRADE_DAYS}) AS regradeDays
+            FROM class LEFT JOIN projects ON lesson = ?`,
         lesson,
-    );
-    return { latePercent: row?.late_percent ?? 0, isIndividual: row?.is_individual === 1 };
+    )!;
+    return { ...settings, isIndividual: isIndividual === 1 };
 }
 
-export const saveSettings = (db: ClassDatabase, lesson: string, { latePercent, isIndividual }: ProjectSettings): void =>
-    void db.run("INSERT OR REPLACE INTO projects VALUES (?, ?, ?)", lesson, latePercent, isIndividual);
+export function saveSettings(db: ClassDatabase, lesson: string, settings: ProjectSettings): void {
+    const { latePercent, isIndividual, mostLateDays, regradeDays, lateDayBudget } = settings;
+    const row = [lesson, latePercent, isIndividual, mostLateDays, regradeDays];
+    db.run("INSERT OR REPLACE INTO projects VALUES (?, ?, ?, ?, ?)", ...row);
+    db.run("UPDATE class SET late_day_budget = ?", lateDayBudget);
+}
 
 export const adjustmentOf = (db: ClassDatabase, { student, lesson }: WorkKey): Assessment["adjustment"] =>
     db.get(`SELECT points, note FROM adjustments ${OF_WORK}`, student, lesson);

@@ -6,6 +6,7 @@
     import { pointsWords } from "../../common/score-words";
     import TestResult from "../../project/TestResult.svelte";
     import type { MarkingView } from "./marking-view.svelte";
+    import RegradeAnswer from "./RegradeAnswer.svelte";
     import ReusableComments from "./ReusableComments.svelte";
 
     let { marking, row }: { marking: MarkingView; row: MarkingRow } = $props();
@@ -45,6 +46,7 @@
     {:else if mark}<p class="form-note">
             Marked by {mark.by}.{row.isReleased ? " It is released, so the student sees any change." : ""}
         </p>{/if}
+    {#if row.regrade}<RegradeAnswer {marking} regrade={row.regrade} />{/if}
     <ReusableComments {marking} ondone={rest} />
     {#each mark?.comments ?? [] as comment, index (index)}
         <div class="comment">

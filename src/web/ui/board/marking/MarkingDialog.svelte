@@ -14,12 +14,20 @@
     import SubmittedWork from "./SubmittedWork.svelte";
     import UnsavedDialog from "./UnsavedDialog.svelte";
 
-    let { board, onclose }: { board: Board; onclose: () => void } = $props();
+    interface Props {
+        board: Board;
+        /** Where it opens. */
+        at?: { student: number; lesson: string; step: string } | undefined;
+        onclose: () => void;
+    }
+    let { board, at: start, onclose }: Props = $props();
     const view = getBoardView();
     const lessons = $derived(board.lessons.filter(one => itemsOf(one).length > 0));
     const marking = untrack(() => {
-        const first = [view.lesson, ...activeLessons(board)].find(one => one && itemsOf(one).length > 0);
-        return new MarkingView(view.client, () => lessons, first ?? lessons[0]!);
+        const first = [lessons.find(({ id }) => id === start?.lesson), view.lesson, ...activeLessons(board)].find(
+            one => one && itemsOf(one).length > 0,
+        );
+        return new MarkingView(view.client, () => lessons, first ?? lessons[0]!, start);
     });
     const { lesson, item, row, rows, index } = $derived(marking);
     let hidesNames = $state(false);
@@ -127,8 +135,10 @@
                         at => marking.openRow(rows[Number(at)]!),
                     )}
                 >
-                    {#each rows as { points }, at (at)}<option value={String(at)}
-                            >{nameOf(at)} · {points ?? "to mark"}</option
+                    {#each rows as { points, regrade }, at (at)}<option value={String(at)}
+                            >{nameOf(at)} · {points ?? "to mark"}{regrade?.answer === null
+                                ? " · regrade request"
+                                : ""}</option
                         >{/each}
                 </select>
                 <button class="button" aria-keyshortcuts="j" onclick={() => marking.move(1)}>Next <kbd>J</kbd></button>

@@ -7,19 +7,26 @@
     import { getBoardView } from "../board-view.svelte";
     import ConfirmButton from "../ConfirmButton.svelte";
     import type { MarkingView } from "./marking-view.svelte";
-    import { saveSettings } from "./save-draft";
+    import SettingsForm from "./SettingsForm.svelte";
 
     /** `name`: of the open submission. */
     let { marking, name, settings }: { marking: MarkingView; name: string | undefined; settings: ProjectSettings } =
         $props();
     const view = getBoardView();
-    const { lesson, row, draft } = $derived(marking);
+    const { lesson, row } = $derived(marking);
     let outcome = $state("");
 
+    const disputing = $derived(
+        settings.regradeDays > 0
+            ? english(" They can request a regrade for {days, plural, one {# day} other {# days}}.", {
+                  days: settings.regradeDays,
+              })
+            : "",
+    );
     const releasing = $derived(
-        lesson.project
-            ? "They get their points, comments and the results of hidden tests, and the LMS gets the marks. They can no longer submit."
-            : "They get their points and comments, and the LMS gets the marks.",
+        (lesson.project
+            ? "They get their points, comments and the results of hidden tests, and the LMS gets the marks. They can no longer submit, or spend late days."
+            : "They get their points and comments, and the LMS gets the marks.") + disputing,
     );
     const withdrawing = $derived(
         `The page hides their points and feedback again, but they may have read or downloaded them, and the LMS keeps the marks that it has. Submissions and marks by hand stay.${lesson.project ? " The present due date and late percentage apply again. Whoever has seen their results still cannot submit, unless you reopen their work with an extension." : ""}`,
@@ -52,11 +59,6 @@
                         : "The release is withdrawn. The LMS keeps the marks that it has.";
                 }),
         );
-    }
-
-    async function save(event: SubmitEvent): Promise<void> {
-        event.preventDefault();
-        outcome = (await marking.savePart(saveSettings)) ? "Saved." : "";
     }
 
     async function runAgain(): Promise<void> {
@@ -118,31 +120,7 @@
             >{/if}
     </div>
     <p role="status">{outcome}</p>
-    {#if lesson.project}
-        <form class="form-row" onsubmit={save}>
-            <label class="form-choice"
-                >Each late day costs <input
-                    class="form-input"
-                    inputmode="decimal"
-                    bind:value={
-                        () => draft.settings.latePercent ?? String(settings.latePercent),
-                        text => (draft.settings.latePercent = text)
-                    }
-                /> %</label
-            >
-            <label class="form-choice"
-                ><input
-                    type="checkbox"
-                    bind:checked={
-                        () => draft.settings.isIndividual ?? settings.isIndividual,
-                        checked => (draft.settings.isIndividual = checked)
-                    }
-                />Without teams</label
-            >
-            <button class="button">Save the settings</button>
-            <span class="form-note">Released marks keep their late percentage.</span>
-        </form>
-    {/if}
+    <SettingsForm {marking} {settings} onsubmitted={isSaved => (outcome = isSaved ? "Saved." : "")} />
 </section>
 
 <style>
@@ -150,11 +128,5 @@
         gap: 8px;
         padding-top: 12px;
         border-top: 1px solid var(--line);
-    }
-    .form-choice {
-        align-items: center;
-    }
-    [inputmode] {
-        width: 5.5em;
     }
 </style>

@@ -4,25 +4,30 @@ import { DrydockError } from "../../../../shared/errors";
 
 export type Line = NonNullable<HandMark["comments"][number]["at"]>;
 
+export type NumericSetting = Exclude<keyof ProjectSettings, "isIndividual">;
+
 /** Numbers are as they were typed: a number field would drop "6,5" or "6-" without a word. */
 export interface Draft {
     comment: string;
     deduction: string;
     /** undefined: as the mark has them. */
     points: string | undefined;
+    /** To a regrade request. undefined: as it was sent. */
+    answer: string | undefined;
     /** The lines whose field is open. */
     lines: (Line & { text: string })[];
     /** By id: the reusable comments that are open for editing. */
     edits: Partial<Record<number, { text?: string; deduction?: string }>>;
     /** By student. */
     adjustments: Partial<Record<number, { points?: string; note?: string }>>;
-    settings: Partial<Omit<ProjectSettings, "latePercent"> & { latePercent: string }>;
+    settings: Partial<Pick<ProjectSettings, "isIndividual"> & Record<NumericSetting, string>>;
 }
 
 export const emptyDraft = (): Draft => ({
     comment: "",
     deduction: "",
     points: undefined,
+    answer: undefined,
     lines: [],
     edits: {},
     adjustments: {},
@@ -52,6 +57,7 @@ export const unsavedInMark = ({ comment, deduction, points, lines }: Draft): str
 
 export const unsavedIn = (draft: Draft): string[] => [
     ...unsavedInMark(draft),
+    ...(draft.answer === undefined ? [] : [`The answer to the regrade request, which saving sends: ${draft.answer}`]),
     ...changedIn(draft.edits).map(
         id => `A reusable comment, for all marks that use it: ${draft.edits[id]!.text ?? "its deduction"}`,
     ),

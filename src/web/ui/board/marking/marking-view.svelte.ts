@@ -19,7 +19,7 @@ import {
     unsavedIn,
     unsavedInMark,
 } from "./draft";
-import { saveAdjustment, saveEdit, saveSettings, type Saving } from "./save-draft";
+import { saveAdjustment, saveAnswer, saveEdit, saveSettings, type Saving } from "./save-draft";
 
 export type Item = BoardLesson["steps"][number];
 type Comment = HandMark["comments"][number];
@@ -48,13 +48,17 @@ export class MarkingView {
     #isRefreshDue = false;
     readonly #inTurn = pLimit(1);
 
-    /** `lessons`: as the board has them now. */
+    /** `lessons`: as the board has them now. `start`: the submission and item that open first. */
     constructor(
         private readonly client: Pick<BoardClient, "call">,
         private readonly lessons: () => readonly BoardLesson[],
         first: BoardLesson,
+        private start?: { student: number; step: string } | undefined,
     ) {
-        this.#show(first);
+        this.#show(
+            first,
+            first.steps.find(({ id }) => id === start?.step),
+        );
     }
 
     get lesson(): BoardLesson {
@@ -176,6 +180,14 @@ export class MarkingView {
         );
     }
 
+    /** After the mark, so that the student gets the two together. */
+    sendAnswer(): Promise<boolean> {
+        return this.#change(async () => {
+            if (unsavedInMark(this.draft).length > 0) await this.#saveMark();
+            await this.#sendAnswer();
+        });
+    }
+
     removeMark(): Promise<boolean> {
         return this.#change(() => this.#write(null));
     }
@@ -219,7 +231,9 @@ export class MarkingView {
             const marking = await this.client.call("board/marking", { lesson: place.lesson.id, step: place.item.id });
             if (place !== this.#place) return;
             [this.marking, this.#loadProblem] = [marking, undefined];
-            if (!this.#open) this.#know(this.rows.find(({ points }) => points === null) ?? this.rows[0]);
+            const wanted = this.rows.find(({ students }) => students.some(student => student === this.start?.student));
+            this.start = undefined;
+            if (!this.#open) this.#know(wanted ?? this.rows.find(({ points }) => points === null) ?? this.rows[0]);
         } catch (thrown) {
             this.#loadProblem = translate(textWithAdviceOf(thrown));
         }
@@ -289,9 +303,14 @@ export class MarkingView {
         await this.#load();
     }
 
+    #sendAnswer(): Promise<void> {
+        return this.#savePart(saving => saveAnswer(saving, { student: this.#open!.student, step: this.item.id }));
+    }
+
     async #saveAll(): Promise<void> {
         const { draft } = this;
         if (unsavedInMark(draft).length > 0) await this.#saveMark();
+        if (draft.answer !== undefined) await this.#sendAnswer();
         for (const id of changedIn(draft.edits)) await this.#savePart(saving => saveEdit(saving, id));
         for (const student of changedIn(draft.adjustments))
             await this.#savePart(saving => saveAdjustment(saving, student));

@@ -1,4 +1,5 @@
 /** The parts of a draft that are not the mark. Each is saved over the latest values, and then leaves the draft. */
+import { LIMITS } from "../../../../classroom/api/limits";
 import type { Marking } from "../../../../classroom/api/projects";
 import type { BoardClient } from "../model/live-board";
 import { invalid, numberIn, type Draft } from "./draft";
@@ -51,11 +52,34 @@ export async function saveAdjustment(
     if (await isUnchangedAfter(() => draft.adjustments[student], sending)) draft.adjustments[student] = undefined;
 }
 
-export async function saveSettings({ client, lesson, latest, draft }: Saving): Promise<void> {
-    const { latePercent: typed = String(latest.settings.latePercent), isIndividual = latest.settings.isIndividual } =
-        draft.settings;
-    const latePercent = numberIn(typed, "The late percentage", 0, 100);
+export async function saveAnswer(
+    { client, lesson, draft }: Saving,
+    at: { student: number; step: string },
+): Promise<void> {
+    const answer = draft.answer?.trim();
+    if (!answer) throw invalid("There is no new answer to send.", "Write what you have decided, and why.");
+    const sending = client.call("board/answer-regrade", { ...at, lesson, answer });
+    if (await isUnchangedAfter(() => draft.answer, sending)) draft.answer = undefined;
+}
+
+/** null if nothing is typed. */
+function daysIn(typed: string, label: string): number | null {
+    const days = numberIn(typed, label, 0, LIMITS.days);
+    if (days === null || Number.isInteger(days)) return days;
+    throw invalid(`${label} cannot be "${typed}".`, "Type a whole number of days.");
+}
+
+export async function saveSettings({ client, lesson, draft }: Saving): Promise<void> {
+    const { latePercent: percent, lateDayBudget, mostLateDays, regradeDays, isIndividual } = draft.settings;
+    const latePercent = percent === undefined ? undefined : numberIn(percent, "The late percentage", 0, 100);
     if (latePercent === null) throw invalid("The late percentage is empty.", "Type 0 if late days cost nothing.");
-    const sending = client.call("board/project-settings", { lesson, latePercent, isIndividual });
+    const sending = client.call("board/project-settings", {
+        lesson,
+        ...(latePercent !== undefined && { latePercent }),
+        ...(isIndividual !== undefined && { isIndividual }),
+        ...(lateDayBudget !== undefined && { lateDayBudget: daysIn(lateDayBudget, "The budget") ?? 0 }),
+        ...(mostLateDays !== undefined && { mostLateDays: daysIn(mostLateDays, "The limit") }),
+        ...(regradeDays !== undefined && { regradeDays: daysIn(regradeDays, "The period") ?? 0 }),
+    });
     if (await isUnchangedAfter(() => draft.settings, sending)) draft.settings = {};
 }

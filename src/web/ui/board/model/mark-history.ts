@@ -89,6 +89,22 @@ function describe({ change, by: name }: MarkEvent, lesson: BoardLesson): Omit<Ti
                 text: `${by} submitted commit ${change.commit.slice(0, 7)}.`,
                 detail: `Pushed ${dateWords(change.pushedAt)}.`,
             };
+        case "late-days": {
+            const days = english("{days, plural, one {# late day is} other {# late days are}}", { days: change.days });
+            const done = change.isReturn
+                ? "Late days that were not needed came back"
+                : "The student or their team changed their late days";
+            return { text: `${done}: ${days} spent.`, detail: "" };
+        }
+        case "regrade-request":
+        case "regrade-answer": {
+            const points = english("{points, plural, one {# point} other {# points}}", { points: change.points });
+            const done =
+                change.kind === "regrade-request"
+                    ? "A regrade was requested for"
+                    : `${by} answered the regrade request for`;
+            return { text: `${done} ${titleOf(change.step)}, at ${points}.`, detail: change.text };
+        }
         case "release":
             return { text: `${by} ${change.released ? "released the mark" : "withdrew the release"}.`, detail: "" };
         case "verify-again":

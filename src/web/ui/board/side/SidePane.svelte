@@ -7,6 +7,7 @@
     import Copies from "./Copies.svelte";
     import HandQueue from "./HandQueue.svelte";
     import Predictions from "./Predictions.svelte";
+    import Regrades from "./Regrades.svelte";
     import Reports from "./Reports.svelte";
     import Sandboxes from "./Sandboxes.svelte";
     import Unconfirmed from "./Unconfirmed.svelte";
@@ -22,6 +23,7 @@
     <UnreadMessages {board} />
     <Unconfirmed {board} />
     <Copies {board} />
+    <Regrades {board} />
     <Reports {board} />
     <CommonFailures {board} />
     {#if lesson}{#key lesson}<Predictions {board} {lesson} />{/key}{/if}

@@ -51,7 +51,7 @@
             <p class="form-note">
                 <b><bdi>{message.author}</bdi></b> · {dateWords(message.at)}{message.note ? ` · ${message.note}` : ""}
             </p>
-            {#if message.quote}<blockquote class="typed">{message.quote}</blockquote>{/if}
+            {#if message.quote}<blockquote class="typed"><Sentence text={message.quote} /></blockquote>{/if}
             {#each partsOf(message.text) as part, index (index)}
                 {#if part.kind === "text"}<p class="typed"><Sentence text={part.text} /></p>
                 {:else}

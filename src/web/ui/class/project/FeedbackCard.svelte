@@ -1,11 +1,21 @@
 <script lang="ts">
     import { t } from "../../../../shared/i18n/translate";
-    import { commentWords, feedbackNotes, feedbackText, type Feedback } from "../../../../classroom/api/feedback";
+    import {
+        commentWords,
+        feedbackNotes,
+        feedbackText,
+        regradeWords,
+        type Feedback,
+    } from "../../../../classroom/api/feedback";
+    import type { OwnWork } from "../../../../classroom/api/projects";
     import { saveBlob } from "../../common/save-file";
     import { pointsWords } from "../../common/score-words";
     import TestResult from "../../project/TestResult.svelte";
+    import { dateWords } from "../words";
+    import RegradeForm from "./RegradeForm.svelte";
 
-    let { feedback }: { feedback: Feedback } = $props();
+    let { lesson, feedback, disputable }: { lesson: string; feedback: Feedback; disputable: OwnWork["disputable"] } =
+        $props();
     const download = (): void =>
         saveBlob("feedback.txt", new Blob([feedbackText(feedback)], { type: "text/plain;charset=utf-8" }));
 </script>
@@ -14,7 +24,7 @@
     <h2>{t("Your mark: {points}", { points: pointsWords(feedback.points, feedback.possible) })}</h2>
     {#each feedbackNotes(feedback) as note, index (index)}<p class="typed">{note}</p>{/each}
     <ol class="plain-list">
-        {#each feedback.items as { title, points, possible, result, comments }, index (index)}
+        {#each feedback.items as { id, title, points, possible, result, comments, regrade } (id)}
             <li>
                 <h3>
                     <span>{title}</span>
@@ -22,9 +32,20 @@
                 </h3>
                 {#if result && result.status !== "passed"}<TestResult {result} />{/if}
                 {#each comments as comment, index (index)}<p class="typed">{commentWords(comment)}</p>{/each}
+                {#if regrade}<div class="regrade">
+                        {#each regradeWords(regrade) as text, index (index)}<p class="typed">{text}</p>{/each}
+                    </div>
+                {:else if points < possible && disputable?.items.includes(id)}<RegradeForm
+                        {lesson}
+                        item={id}
+                        {title}
+                    />{/if}
             </li>
         {/each}
     </ol>
+    {#if disputable && feedback.items.some(({ points, possible }) => points < possible)}
+        <p class="form-note">{t("You can request a regrade until {date}.", { date: dateWords(disputable.until) })}</p>
+    {/if}
     <div><button class="button" onclick={download}>{t("Download the feedback")}</button></div>
 </section>
 
@@ -57,6 +78,13 @@
         gap: 12px;
         font-size: inherit;
         font-weight: 500;
+    }
+    .regrade {
+        display: grid;
+        gap: 4px;
+        padding: 8px 12px;
+        border-radius: var(--radius);
+        background: var(--accent-soft);
     }
     .points {
         flex: none;

@@ -33,7 +33,10 @@
 
 {#if view.member}
     <Problem text={problem} />
-    {#if work?.feedback}<Later load={() => import("./FeedbackCard.svelte")} props={{ feedback: work.feedback }} />{/if}
+    {#if work?.feedback}<Later
+            load={() => import("./FeedbackCard.svelte")}
+            props={{ lesson, feedback: work.feedback, disputable: work.disputable }}
+        />{/if}
     {#if work?.repository}<Later
             load={() => import("./Repository.svelte")}
             props={{ lesson, repository: work.repository }}

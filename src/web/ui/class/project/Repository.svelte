@@ -12,6 +12,7 @@
     import { dateWords } from "../words";
     import { handInViewOf } from "./hand-in-view.svelte";
     import HandInButtons from "./HandInButtons.svelte";
+    import LateDays from "./LateDays.svelte";
     import UnconfirmedTeammates from "./UnconfirmedTeammates.svelte";
     import { costWords, ruleWords, shortCommit, type Repository } from "./words";
 
@@ -78,6 +79,7 @@
                 {t("Your feedback appears here when your instructor releases it, and the start page announces it.")}
             </p>
         {/if}
+        {#if repository.lateDays}<LateDays {lesson} {repository} lateDays={repository.lateDays} />{/if}
         <details>
             <summary>{t("On your own computer")}</summary>
             <pre class="typed">git clone {remote}</pre>

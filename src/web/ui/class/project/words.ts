@@ -50,8 +50,11 @@ const presentCost = ({ submission, cost }: Repository): Message | undefined =>
             : msg("It replaces a submission that costs nothing.")
         : undefined;
 
-const finality = ({ submission, team }: Repository) =>
+const finality = ({ submission, team, lateDays }: Repository) =>
     sentences(
+        lateDays !== null &&
+            lateDays.spent < lateDays.most &&
+            msg("You can spend a late day on it, before or afterwards."),
         team !== null && msg("This applies to your whole team."),
         submission !== null && msg("Only your instructor can undo it."),
     );

@@ -1,6 +1,6 @@
 /** The marking routes for three submissions, in memory. A request waits until the test delivers it. */
 import type { BoardLesson } from "../../../../../src/classroom/api/model";
-import type { HandMark, Marking, MarkingRow } from "../../../../../src/classroom/api/projects";
+import type { HandMark, Marking, MarkingRow, ProjectSettings } from "../../../../../src/classroom/api/projects";
 import type { RequestOf } from "../../../../../src/classroom/api/routes";
 import { DrydockError } from "../../../../../src/shared/errors";
 import type { BoardClient } from "../../../../../src/web/ui/board/model/live-board";
@@ -24,7 +24,13 @@ export class MarkingServer {
     readonly comments: (Marking["comments"][number] & { step: string })[] = [];
     readonly adjustments = new Map<number, { points: number; note: string }>();
     readonly revisions = new Map(STUDENTS.map(student => [student, "first"]));
-    settings = { latePercent: 0, isIndividual: false };
+    settings: ProjectSettings = {
+        latePercent: 0,
+        isIndividual: false,
+        lateDayBudget: 0,
+        mostLateDays: null,
+        regradeDays: 7,
+    };
     readonly #waiting: ((delivery: Delivery) => void)[] = [];
     #version = 0;
 
@@ -58,8 +64,8 @@ export class MarkingServer {
             Object.assign(this.comments[id - 1]!, comment),
         "board/adjust-member": ({ student, adjustment }: RequestOf<"board/adjust-member">) =>
             adjustment ? this.adjustments.set(student, adjustment) : this.adjustments.delete(student),
-        "board/project-settings": ({ latePercent, isIndividual }: RequestOf<"board/project-settings">) =>
-            (this.settings = { latePercent, isIndividual }),
+        "board/project-settings": ({ lesson: _, ...changed }: RequestOf<"board/project-settings">) =>
+            (this.settings = { ...this.settings, ...changed }),
     };
 
     store(student: number, step: string, { points, reused, comments }: HandMark): void {
@@ -93,6 +99,7 @@ export class MarkingServer {
         const adjustment = this.adjustments.get(student);
         return {
             ...{ students: [student], team: null, submission: null, hasLaterPush: false, due: null, answers: [] },
+            regrade: null,
             revision,
             mark: mark ? { ...mark, by: "Tam", isOutdated: mark.revision !== revision } : null,
             points: mark?.revision === revision ? (mark.points ?? Math.max(0, POSSIBLE - deducted)) : null,

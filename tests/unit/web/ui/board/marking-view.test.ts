@@ -69,7 +69,7 @@ test("a field that was not typed in is saved as the server has it now", async ()
     view.answer("save");
     await server.settle();
     expect(server.adjustments.get(1)).toEqual({ points: -4, note: "Mine" });
-    expect([server.settings, view.index]).toEqual([{ latePercent: 15, isIndividual: true }, 1]);
+    expect([server.settings, view.index]).toMatchObject([{ latePercent: 15, isIndividual: true }, 1]);
 });
 
 /** Something typed. `isSaved` looks only where it belongs. */

@@ -37,7 +37,10 @@ const submission = { commit: "1234567890", at: DAY, daysLate: 0 };
 const text = (): string => document.body.textContent.replace(/\s+/g, " ");
 
 /** The student's own due date has passed; their team's is a day later. */
-function inClass(more: Partial<StudentView> = {}, work: OwnWork = { repository: null, feedback: null }) {
+function inClass(
+    more: Partial<StudentView> = {},
+    work: OwnWork = { repository: null, feedback: null, disputable: null },
+) {
     const stateOf = (view: Partial<StudentView>): ClassState => ({
         about: undefined,
         member: {
@@ -59,7 +62,10 @@ function inClass(more: Partial<StudentView> = {}, work: OwnWork = { repository: 
 async function projectPage(more: Partial<Repository>) {
     const nextPush = { outcome: "submitted", daysLate: 0, cost: 0 } as const;
     const rest = { team: "Red", members: ["Ada"], latePercent: 10, chosenBy: null, cost: 0, offer: null, nextPush };
-    const { classroom, context } = inClass({}, { repository: { ...status, ...rest, ...more }, feedback: null });
+    const { classroom, context } = inClass(
+        {},
+        { repository: { ...status, ...rest, lateDays: null, ...more }, feedback: null, disputable: null },
+    );
     const { workbench } = await makeWorkbench(lesson);
     render(Bench, { props: { workbench, show: LessonPane }, context });
     await screen.findByRole("region", { name: "Submission" }, { timeout: 60_000 });
@@ -90,7 +96,7 @@ test("the course's pages give a project's standing and hours, and no steps", () 
 test("feedback is announced until its own page has shown it, and only that page fetches it", async () => {
     const feedback = { title: "Flask", points: 1, possible: 1, items: [], notes: [] };
     const released = { feedback: [lesson.id] };
-    const { classroom, context, tell } = inClass(released, { repository: null, feedback });
+    const { classroom, context, tell } = inClass(released, { repository: null, feedback, disputable: null });
     const { workbench } = await makeWorkbench(lesson);
     workbench.showStartPage(true);
     render(ClassStrip, { context });
