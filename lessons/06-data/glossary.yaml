@@ -22,6 +22,9 @@ spark-action:
 spark-stage:
   term: stage (Spark)
   definition: "A part of a job that needs no [shuffle](glossary:shuffle) within it, and runs as one task for each partition."
+dataframe:
+  term: DataFrame
+  definition: "In Spark, a distributed table with named, typed columns. It's lazy like an [RDD](glossary:rdd), but Spark understands its expressions, and can optimise the plan."
 cassandra-coordinator:
   term: coordinator (Cassandra)
   definition: "The node that receives a client's request, forwards it to the replicas, and responds once enough of them have. Any node can play this role."

@@ -7,7 +7,7 @@ eventually() {
     shift
     until "$@"; do
         [ "$(date +%s)" -lt $end ] || return 1
-        sleep 3
+        sleep 2
     done
 }
 
@@ -37,23 +37,6 @@ probe() {
         timeout 60 xargs -0r docker exec "$1" $shell > /dev/null 2>&1
 }
 
-# Returns once `up` has ended and no health check is pending, or one has proved faulty, or after seven minutes.
-await_services() {
-    deadline=$(($(date +%s) + 420))
-    while [ ! -e /root/faulty ] && [ "$(date +%s)" -lt $deadline ]; do
-        status=$(cat /root/up.status 2> /dev/null)
-        docker ps -f health=starting --format '{{.ID}} {{.Label "com.docker.compose.service"}}' > /root/starting
-        [ -z "$status" ] || { [ "$status" = 0 ] && [ -s /root/starting ]; } || return 0
-        while read -r id service; do
-            # 8080 and 9042, in hexadecimal. Each is the last port that its program opens.
-            case $service in master) port=1F90 ;; cassandra) port=2352 ;; *) continue ;; esac
-            grep -qs ":$port [0:]* 0A " "/proc/$(docker inspect -f '{{.State.Pid}}' "$id")"/net/tcp* || continue
-            eventually 60 probe "$id" || { echo "$service" > /root/faulty; break; }
-        done < /root/starting
-        sleep 15
-    done
-}
-
 # Prints "STATION TRIPS MEAN" for each station, and "model INTERCEPT SLOPE". The tests' own copy is out of the containers' reach.
 expected() {
     awk -F, 'NR > 1 && !seen[$0]++ && $2 != "" && $3 + 0 > 0 && $4 + 0 > 0 {
@@ -65,32 +48,58 @@ expected() {
         }' /root/trips.csv
 }
 
-cql() { container cassandra; docker exec "$id" cqlsh -e "$1"; }
+# rows FOLDER: those of its CSV files, with spaces between the cells.
+rows() { for file in "$1"/*.csv; do [ ! -f "$file" ] || awk 'NR > 1 && NF' "$file"; done | tr -d '\r"' | tr , ' '; }
 
-# The same from Cassandra. cqlsh is slow to start, so it is asked once.
-stored() {
-    [ -s /root/stored ] ||
-        cql "SELECT JSON name, trips, mean_minutes FROM bikes.stations; SELECT JSON name, intercept, slope FROM bikes.model" 2> /dev/null |
-        sed -n 's/"[a-z_]*"://g; s/[",}]//g; s/^ *{ *//p' | sed 's/^minutes /model /' > /root/stored
-    cat /root/stored
+# headed FOLDER HEADER
+headed() {
+    [ -n "$(rows "$1")" ] || fail "$1 has no CSV file with a row."
+    for file in "$1"/*.csv; do
+        [ ! -s "$file" ] || [ "$(head -n 1 "$file" | tr -d '\r"')" = "$2" ] || fail "$file doesn't begin with the line $2."
+    done
 }
 
 # near ONE OTHER TOLERANCE
 near() { [ -n "$1" ] && awk -v a="$1" -v b="$2" -v most="$3" 'BEGIN { exit !(a - b <= most && b - a <= most) }'; }
 
-# agrees NAME TOLERANCE: compares the two figures of a row.
+# agrees NAME TOLERANCE: compares the two figures of a row of the job's.
 agrees() {
     # shellcheck disable=SC2046 # three words each
-    set -- "$2" $(expected | grep "^$1 ") $(stored | grep "^$1 ")
-    [ $# = 7 ] || { echo "Cassandra has no complete row for $2."; return 1; }
+    set -- "$2" $(expected | grep "^$1 ") $(grep "^$1 " /root/computed)
+    [ $# = 7 ] || { echo "The results should have exactly one complete row for $2."; return 1; }
     near "$6" "$3" "$1" && near "$7" "$4" "$1" && return
-    echo "For $2, Cassandra has $6 and $7 instead of $3 and $4."
+    echo "For $2, the results have $6 and $7 instead of $3 and $4."
     return 1
+}
+
+# These three need $id to be the database's container. While it's being initialised, it has no TCP port.
+listening() { docker exec "$id" pg_isready -q -h 127.0.0.1 2> /dev/null; }
+sql() { docker exec "$id" psql -U postgres -qAt -F , -c 'SET client_min_messages = error' -c "$1"; }
+holds() {
+    found=$(sql 'TABLE stations ORDER BY name; TABLE model' | tr '\n' ' ')
+    [ "$found" = "$1 " ] || fail "The files have the rows $1, but the tables have ${found:-none}."
+}
+
+# So that a database without them costs only its own points.
+ensure_tables() {
+    container db
+    eventually 60 listening || fail "The database doesn't accept connections."
+    sql "$(sed 's/CREATE TABLE/& IF NOT EXISTS/' /srv/given/schema.sql)"
+}
+
+# load STATION STATION MODEL: runs the loader on these rows, in files such as Spark writes.
+load() {
+    rm -rf results/stations results/model
+    mkdir -p results/stations results/model
+    printf 'name,trips,mean_minutes\n%s\n' "$1" > results/stations/part-00000-a-c000.csv
+    printf 'name,trips,mean_minutes\n%s\n' "$2" > results/stations/part-00001-a-c000.csv
+    printf 'intercept,slope\n%s\n' "$3" > results/model/part-00000-b-c000.csv
+    touch results/stations/_SUCCESS results/model/_SUCCESS
+    echo crc > results/stations/.part-00000-a-c000.csv.crc
+    docker compose run --rm -T --no-deps load > /root/load.log 2>&1 < /dev/null || { tail -n 12 /root/load.log; fail "docker compose run --rm load fails."; }
 }
 
 status() { curl -s -m 100 -o /dev/null -w '%{http_code}' "$@"; }
 
 # field PATH NAME: a number in the API's response.
 field() { curl -fs -m 100 "localhost:8000$1" | tr -d ' \n' | sed -n "s/.*\"$2\":\([-+.0-9eE]*\).*/\1/p" | grep .; }
-
-master() { curl -fs -m 100 localhost:8080/json/ | tr -d ' \n'; }

@@ -1,74 +1,47 @@
-x-timing: &timing
-  interval: 5m
-  timeout: 1m
-  start_period: 20m
-  start_interval: 10s
-
-x-trips: &trips ./data:/data:ro
-
 services:
-  master:
-    image: apache/spark:4.0.1
-    command: /opt/spark/bin/spark-class org.apache.spark.deploy.master.Master --host master
-    environment:
-      SPARK_DAEMON_MEMORY: 64m
-    ports:
-      - "8080:8080"
-    healthcheck:
-      test: ["CMD", "bash", "-c", ": > /dev/tcp/master/8080"]
-      <<: *timing
-
-  worker:
-    image: apache/spark:4.0.1
-    command: /opt/spark/bin/spark-class org.apache.spark.deploy.worker.Worker --cores 1 --memory 256m spark://master:7077
-    environment:
-      SPARK_DAEMON_MEMORY: 64m
-    volumes:
-      - *trips
-    depends_on:
-      master:
-        condition: service_healthy
-
-  cassandra:
-    image: cassandra:5.0
-    environment:
-      CASSANDRA_NUM_TOKENS: 1
-    volumes:
-      - tables:/var/lib/cassandra
-    healthcheck:
-      test: ["CMD", "bash", "-c", ": > /dev/tcp/cassandra/9042"]
-      <<: *timing
-
-  notebook:
-    build: spark
-    command: jupyter lab --ip 0.0.0.0
-    environment:
-      JUPYTER_TOKEN: ${JUPYTER_TOKEN:?}
-    ports:
-      - "8888:8888"
-    volumes:
-      - *trips
-      - notebooks:/opt/spark/work-dir
-
   job:
-    build: spark
+    image: apache/spark:4.0.1
     profiles: [batch]
-    command: sh -c 'exec /opt/spark/bin/spark-submit --master spark://master:7077 --conf spark.driver.host=$$(hostname -i) /job/job.py'
+    command: /opt/spark/bin/spark-submit --conf spark.ui.enabled=false /job/job.py
     volumes:
-      - *trips
       - ./job:/job:ro
-      - ./schema.cql:/schema.cql:ro
-    depends_on:
-      worker:
-        condition: service_started
-      cassandra:
+      - ./data:/data:ro
+      - ./results:/results
+
+  load:
+    image: postgres:17
+    profiles: [batch]
+    command: sh /load.sh
+    environment: &login
+      PGHOST: db
+      PGUSER: postgres
+      PGPASSWORD: bikes
+    volumes:
+      - ./load.sh:/load.sh:ro
+      - ./results:/results:ro
+    depends_on: &database
+      db:
         condition: service_healthy
+
+  db:
+    image: postgres:17
+    environment:
+      POSTGRES_PASSWORD: bikes
+    volumes:
+      - tables:/var/lib/postgresql/data
+      - ./schema.sql:/docker-entrypoint-initdb.d/schema.sql:ro
+    healthcheck:
+      test: ["CMD", "pg_isready", "-h", "127.0.0.1"]
+      interval: 1m
+      timeout: 30s
+      start_period: 5m
 
   api:
     build: api
+    environment: *login
     ports:
       - "8000:8000"
+    depends_on: *database
 
 volumes:
   tables:
-  notebooks:

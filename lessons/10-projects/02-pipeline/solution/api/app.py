@@ -1,24 +1,22 @@
 import math
-from functools import cache
+from contextlib import closing
 
-from cassandra.cluster import Cluster, Session
+import psycopg2
 from flask import Flask, abort, request
 
 app = Flask(__name__)
 
 
-@cache
-def session() -> Session:
-    """Connects at the first request, so that the API can start before Cassandra."""
-    connected = Cluster(["cassandra"], connect_timeout=60, control_connection_timeout=60, schema_metadata_enabled=False).connect()
-    connected.default_timeout = 60
-    return connected
+def row(query: str, *values: object) -> tuple | None:
+    with closing(psycopg2.connect("")) as connection, connection.cursor() as cursor:
+        cursor.execute(query, values)
+        return cursor.fetchone()
 
 
 @app.get("/stations/<name>")
 def station(name: str) -> dict:
-    row = session().execute("SELECT trips, mean_minutes FROM bikes.stations WHERE name = %s", [name]).one() or abort(404)
-    return row._asdict()
+    trips, mean = row("SELECT trips, mean_minutes FROM stations WHERE name = %s", name) or abort(404)
+    return {"trips": trips, "mean_minutes": mean}
 
 
 @app.get("/predict")
@@ -26,5 +24,5 @@ def predict() -> dict:
     km = request.args.get("km", 0, float)
     if not 0 < km < math.inf:
         abort(400)
-    model = session().execute("SELECT intercept, slope FROM bikes.model WHERE name = 'minutes'").one() or abort(503)
-    return {"minutes": model.intercept + model.slope * km}
+    intercept, slope = row("SELECT intercept, slope FROM model") or abort(503)
+    return {"minutes": intercept + slope * km}
