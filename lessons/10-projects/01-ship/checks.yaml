@@ -167,3 +167,10 @@ report:
   goal: a report on your design
   points: 15
   manual: true
+  scheme:
+    stages: { text: "It doesn't say what each stage of the Dockerfiles keeps out of the final image.", deduction: 3 }
+    order: { text: "It doesn't connect the order of the instructions to the build cache.", deduction: 2 }
+    hidden-fault: { text: "It names no fault that the development setup would hide, such as one in the production server's settings.", deduction: 4 }
+    loss: { text: "It doesn't say what would still lose the notes, such as a removed volume or a lost disk, with a remedy.", deduction: 3 }
+    leak: { text: "It doesn't say who can still read the password, with a remedy.", deduction: 3 }
+    untrue: { text: "It describes something that the submitted files don't do.", deduction: 2 }

@@ -10,11 +10,14 @@ change() {
     sql "$1" "SET lock_timeout = '2s'; UPDATE accounts SET balance = balance + $3 WHERE name = '$2' RETURNING name" | grep -q .
 }
 
+# Each step is logged before it's taken, so a crash can't hide one.
+log debiting
 change north ada "-$amount" || { log refused; exit 1; }
-log debited
 echo "The auditor sees: $(balances)"
+log crediting
 if change south "$recipient" "$amount"; then
     log credited
 else
+    log refunding
     change north ada "$amount" && log refunded
 fi

@@ -1,4 +1,4 @@
-"""Three nodes with clients, while links are cut. No node restarts."""
+"""Three nodes with clients, while links are cut and messages are lost, repeated, delayed and overtaken. No node restarts."""
 
 from cluster import Cluster
 
@@ -28,7 +28,22 @@ def run(cluster: Cluster) -> None:
     cluster.call("get", "x", behind, current)
     cluster.heal()
 
-    for _ in range(5):
+    # Copies of all messages are held back. They arrive in reverse, just before the leader is cut off.
+    leader = cluster.leader()
+    old = []
+    for _ in range(25):
+        cluster.load(1)
+        old += [packet for packet in cluster.in_flight if packet[2] and packet[0] > cluster.now]
+    cluster.take(leader)
+    cluster.note("old messages arrive again")
+    cluster.release(reversed(old))
+    cluster.tick(*cluster.others(leader))
+    cluster.isolate(leader)
+    cluster.call("get", "x", *cluster.others(leader))
+    cluster.heal()
+
+    for turn in range(4):
+        cluster.unreliable = turn >= 2
         cluster.load(25)
         cluster.isolate(cluster.random.choice([cluster.last_server, *cluster.names]))
         cluster.load(45)
