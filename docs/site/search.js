@@ -1,8 +1,7 @@
 // The manual's search, as a Docsify plugin. Docsify's own shows table bars and link addresses in its excerpts, and
 // orders equal results by the order in which their pages arrived.
-import MiniSearch from "../minisearch.js";
-import { stemmer } from "../stemmer.js";
-import { createSearch, pagesIn, wordsOf } from "./search-index.js";
+import { Ranking, Vocabulary } from "../ranking.js";
+import { createSearch, pagesIn } from "./search-index.js";
 
 const MOST_RESULTS = 30;
 
@@ -21,7 +20,7 @@ async function loadIndex() {
             markdown: await read(`${page.route.slice(1)}.md`),
         })),
     );
-    return createSearch(pages, { MiniSearch, stemmer, lexer: window.marked.lexer, slugify: window.Docsify.slugify });
+    return createSearch(pages, { Ranking, Vocabulary, lexer: window.marked.lexer, slugify: window.Docsify.slugify });
 }
 
 function element(name, className, ...children) {
@@ -30,11 +29,9 @@ function element(name, className, ...children) {
     return made;
 }
 
-/** The line that has most of the terms, with their words marked. A word has only letters and digits. */
-function excerptOf({ text, terms }) {
-    const words = new Set(wordsOf(text).filter(word => terms.includes(stemmer(word))));
-    // the terms too, so that the pattern is never empty
-    const pattern = new RegExp(`(?<![\\p{L}\\p{N}])(${[...words, ...terms].join("|")})(?![\\p{L}\\p{N}])`, "giu");
+/** The line that has most of the words, with them marked. A word has only letters and digits. */
+function excerptOf({ text, words }) {
+    const pattern = new RegExp(`(?<![\\p{L}\\p{N}])(${words.join("|")})(?![\\p{L}\\p{N}])`, "giu");
     const count = line => new Set(line.toLowerCase().match(pattern)).size;
     const lines = text.split("\n").filter(line => line.trim() !== "");
     const line = lines.reduce((best, one) => (count(one) > count(best) ? one : best), lines[0] ?? "");

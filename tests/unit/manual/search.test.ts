@@ -1,9 +1,8 @@
 import { join } from "node:path";
-import MiniSearch from "minisearch";
-import { stemmer } from "stemmer";
 import { expect, test } from "vitest";
 import { manualFiles } from "../../../src/hosting/server/manual/write-manual";
 import { root } from "../../../src/shared/node/project";
+import { Ranking, Vocabulary } from "../../../src/shared/text/ranking";
 import { lexer, slugify } from "../../manual/docsify";
 import { DEVELOPMENT, HELD_OUT } from "../../manual/questions";
 
@@ -18,7 +17,7 @@ const pages = pagesIn(String(files.get("sidebar.md"))).map(page => ({
     ...page,
     markdown: String(files.get(`${page.route.slice(1)}.md`)),
 }));
-const find = createSearch(pages, { MiniSearch, stemmer, lexer, slugify });
+const find = createSearch(pages, { Ranking, Vocabulary, lexer, slugify });
 
 const firstThree = (query: string): string[] =>
     find(query)
@@ -42,10 +41,17 @@ test.each([
     ["two swapped letters", "moodel", "guides/moodle"],
     ["a missing space", "screenreader", "reference/accessibility"],
     ["an unfinished word", "brights", "guides/brightspace"],
+    ["common words beside the subject", "does it work on an iPad?", "reference/devices"],
+    ["common words beside the subject", "Does it run on Windows?", "reference/requirements"],
     ["a synonym", "gdpr", "reference/privacy"],
     ["an option", "--embed-origin", "reference/embedding"],
 ])("%s: %j finds %s", (_, query, page) => {
     expect(firstThree(query)).toContain(page);
+});
+
+test("every page with keywords exists", async () => {
+    const { KEYWORDS } = (await import(join(root, "docs/site/keywords.js"))) as { KEYWORDS: object };
+    expect(pages.map(({ route }) => route)).toEqual(expect.arrayContaining(Object.keys(KEYWORDS)));
 });
 
 test.each(["", "  ", "?!(", "xyzzy"])("%j finds nothing", query => {

@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, sep } from "node:path";
+import { buildSync } from "esbuild";
 import { handBack } from "../../../shared/node/hand-back";
 import { root } from "../../../shared/node/project";
 import { linksForSite, sitePathOf } from "./links";
@@ -47,8 +48,9 @@ export function manualFiles(): Map<string, string | Buffer> {
     const require = createRequire(import.meta.url);
     for (const [name, path] of Object.entries(DOCSIFY))
         files.set(name, readFileSync(require.resolve(`docsify/dist/${path}`)));
-    for (const name of ["minisearch", "stemmer"])
-        files.set(`${name}.js`, readFileSync(new URL(import.meta.resolve(name))));
+    const entryPoints = [join(root, "src/shared/text/ranking.ts")];
+    const [ranking] = buildSync({ entryPoints, bundle: true, format: "esm", minify: true, write: false }).outputFiles;
+    files.set("ranking.js", ranking!.text);
     return files;
 }
 

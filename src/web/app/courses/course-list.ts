@@ -6,7 +6,7 @@ import { earlierResults } from "../../../course/runner/earlier-results";
 import { scoreOf } from "../../../course/runner/scoring/score";
 import { withCopyNumber } from "../../../course/format/lesson-address";
 import type { CourseIndex } from "../../../course/format/packaging/packed-course";
-import type { SearchText } from "../../../course/format/search-texts";
+import type { SearchableCourse } from "../../ui/search/lesson-search.svelte";
 import type { ProgressStore, StoredProgress } from "../../../shared/storage/stores";
 import type { HandIns } from "../../ui/hand-in/hand-ins";
 import type { CourseList, CourseListState, CourseOnShow, Trouble } from "../../ui/course-pages/course-list";
@@ -89,9 +89,15 @@ export class Courses extends Store<CourseListState> implements CourseList {
         }
     }
 
-    async texts(): Promise<SearchText[]> {
-        const found = await Promise.all((await this.#ids()).map(id => this.options.lessons.loadTexts(id)));
-        return found.flat();
+    async searchable(): Promise<SearchableCourse[]> {
+        const { lessons } = this.options;
+        return Promise.all(
+            (await this.#ids()).map(async id => ({
+                id,
+                title: (await lessons.loadShownIndex(id)).course?.title ?? id ?? "",
+                texts: await lessons.loadTexts(id),
+            })),
+        );
     }
 
     /** undefined: the page's own course. */

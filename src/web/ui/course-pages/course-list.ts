@@ -9,7 +9,6 @@ import type { Term } from "../../../course/format/glossary/terms";
 import type { Lesson } from "../../../course/format/lesson";
 import type { IndexedDrill } from "../../../course/format/packaging/packed-course";
 import type { RecapCommand } from "../../../course/format/recap/schema";
-import type { SearchText } from "../../../course/format/search-texts";
 import type { HandIns } from "../hand-in/hand-ins";
 
 export interface StepOnShow extends StepScore {
@@ -102,6 +101,4 @@ export interface CourseList extends Readable<CourseListState> {
     open(file: Blob): Promise<void>;
     /** Removes a course that was opened from a file; never rejects. */
     remove(id: string): Promise<void>;
-    /** The words of all lessons of all courses, for the search. Rejects with a DrydockError. */
-    texts(): Promise<SearchText[]>;
 }

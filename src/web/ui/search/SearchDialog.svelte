@@ -80,6 +80,7 @@
             {#if found.length > 0}
                 <ul bind:this={list}>
                     {#each found as { lesson, step, title, of, excerpt, command, words: terms } (`${lesson}#${step}`)}
+                        {@const course = search.courseTitleOf(lesson)}
                         <li>
                             <a
                                 href={isGlossary(lesson)
@@ -94,6 +95,7 @@
                                 <span class="of"
                                     >{isGlossary(lesson) ? t("Glossary") : step === undefined ? t("Lesson") : of}</span
                                 >
+                                {#if course !== undefined}<span class="course">{course}</span>{/if}
                                 <span class="excerpt" class:command translate={command ? "no" : "yes"}
                                     >{@render words(excerpt, terms)}</span
                                 >
@@ -178,6 +180,11 @@
         font-size: var(--text-s);
         text-overflow: ellipsis;
         white-space: nowrap;
+    }
+    .course {
+        grid-column: 1 / -1;
+        color: var(--ink-3);
+        font-size: var(--text-s);
     }
     .excerpt {
         grid-column: 1 / -1;

@@ -1,6 +1,6 @@
 /** Searches the lessons' words. MiniSearch is loaded with this file, which the page requests when somebody first searches. */
-import MiniSearch from "minisearch";
 import type { SearchText } from "../../../course/format/search-texts";
+import { Ranking, Vocabulary, wordsOf } from "../../../shared/text/ranking";
 
 export interface Found {
     lesson: string;
@@ -24,52 +24,56 @@ const EXACT_TITLE = 10;
 
 const isSame = (title: string, query: string): boolean => title.toLowerCase() === query.trim().toLowerCase();
 
-const words: (text: string) => string[] = MiniSearch.getDefault("tokenize");
+const SYNONYMS = [
+    "kubernetes k8s",
+    "postgresql postgres",
+    "database db",
+    "environment env",
+    "folder directory dir",
+    "remove delete rm",
+    "memory ram",
+    "repository repo",
+    "javascript js",
+    "configuration config setting",
+].map(group => group.split(" "));
 
-/** Chinese and Japanese have no spaces, so their words are found by overlapping pairs of characters. */
-const tokenize = (text: string): string[] =>
-    words(
-        text.replace(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]+/gu, run => {
-            const characters = [...run];
-            const pairs = characters.slice(1).map((second, at) => characters[at] + second);
-            return ` ${pairs.join(" ") || run} `;
-        }),
-    );
+/** Of the best result's score. Below it are texts that share only a common word with the query. */
+const LEAST_SCORE = 0.03;
 
 export type Find = (query: string) => Found[];
 
 export function createFind(texts: readonly SearchText[]): Find {
     const titles = new Map(texts.filter(one => one.step === undefined).map(one => [one.lesson, one.title]));
-    const index = new MiniSearch<SearchText & { id: number; of: string }>({
-        fields: ["title", "of", "commands", "text"],
-        tokenize,
-        searchOptions: {
-            boost: { title: 5, commands: 2, of: 1.5 },
-            prefix: true,
-            fuzzy: word => (word.length > 4 ? 0.2 : false),
-            combineWith: "AND",
-        },
-    });
-    index.addAll(texts.map((text, id) => ({ ...text, id, of: titles.get(text.lesson) ?? "" })));
-    return query =>
-        index
-            .search(query, { boostDocument: id => (isSame(texts[id as number]!.title, query) ? EXACT_TITLE : 1) })
+    const vocabulary = new Vocabulary(
+        texts.map(({ title, text, commands }) => `${title} ${text} ${commands}`),
+        SYNONYMS,
+    );
+    const documents = texts.map(text => ({ ...text, of: titles.get(text.lesson) ?? "" }));
+    const ranking = new Ranking(documents, { title: 5, commands: 2, of: 1.5, text: 1 }, vocabulary);
+    return query => {
+        const readings = vocabulary.read(query);
+        // a sentence can do without a word that the course lacks, but one of two keywords is the subject
+        if (wordsOf(query).length <= 2 && readings.some(({ size }) => size === 0)) return [];
+        const ranked = ranking
+            .rank(readings)
+            .filter(({ score }) => score >= LEAST_SCORE)
+            .map(one => ({ ...one, score: one.score * (isSame(texts[one.id]!.title, query) ? EXACT_TITLE : 1) }))
+            .sort((one, other) => other.score - one.score);
+        // each lesson's best text first, so that one lesson does not fill the list
+        const firsts = new Set(new Map(ranked.toReversed().map(one => [texts[one.id]!.lesson, one])).values());
+        return [...ranked.filter(one => firsts.has(one)), ...ranked.filter(one => !firsts.has(one))]
             .slice(0, MOST)
-            .map(({ id, terms, queryTerms }) => {
-                const { lesson, step, title, text, commands } = texts[id as number]!;
-                const command = bestLine(commands, queryTerms);
-                const whole = command.score === queryTerms.length;
-                const best = whole ? command : bestLine(text, terms);
-                return {
-                    lesson,
-                    step,
-                    title,
-                    of: titles.get(lesson) ?? "",
-                    excerpt: cut(best.line, terms),
-                    command: whole,
-                    words: terms,
-                };
+            .map(({ id, words: matching }) => {
+                const { lesson, step, title, of, text, commands } = documents[id]!;
+                const present = new Set(wordsOf(`${title} ${text} ${commands}`));
+                const words = [...new Set(matching)].filter(word => present.has(word));
+                const command = bestLine(commands, words);
+                const stems = wordsOf(command.line).map(word => vocabulary.stemOf(word));
+                const whole = readings.every(one => stems.some(stem => one.has(stem)));
+                const best = whole ? command : bestLine(text, words);
+                return { lesson, step, title, of, excerpt: cut(best.line, words), command: whole, words };
             });
+    };
 }
 
 function bestLine(text: string, words: readonly string[]): { line: string; score: number } {

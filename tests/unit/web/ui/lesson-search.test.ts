@@ -33,6 +33,12 @@ describe("search over the project's lessons", () => {
         expect(find("flask zebra")).toEqual([]);
     });
 
+    test("reads a question, swapped letters and an abbreviation", () => {
+        expect(find("dokcer exec")[0]!.excerpt).toContain("docker exec");
+        expect(find("k8s").length).toBeGreaterThan(10);
+        expect(find("how does a saga work?")[0]!.title).toMatch(/saga/i);
+    });
+
     test("tells no hint and no solution", () => {
         const all = texts.map(({ text, commands }) => `${text}\n${commands}`).join("\n");
         const { steps } = JSON.parse(packed.files.get("lessons/images/flask.json") as string) as { steps?: unknown };
@@ -48,7 +54,11 @@ test("words are marked where they are, whatever characters they have", () => {
 });
 
 describe("search dialog", () => {
-    const source = { asked: 0, fail: false, texts: async () => (source.asked++, answer()) };
+    const source = {
+        asked: 0,
+        fail: false,
+        searchable: async () => (source.asked++, [{ title: "", texts: answer() }]),
+    };
     const answer = () => {
         if (source.fail) throw new DrydockError("lesson.unreachable", "It is not there.", "Look again.");
         return texts;
@@ -73,6 +83,28 @@ describe("search dialog", () => {
         await waitFor(() => expect(search.shown).toBe(false));
         search.shown = true;
         expect(source.asked).toBe(1);
+    });
+
+    test("stays in the open course, and names the course of each result elsewhere", async () => {
+        const courses = [undefined, "remix"].map(id => ({
+            id,
+            title: id ?? "Drydock",
+            texts: [{ lesson: id ? "@remix/a/b" : "a/b", title: "Volumes", text: "", commands: "" }],
+        }));
+        const search = new LessonSearch({ searchable: async () => courses });
+        search.query = "volume";
+        const foundAt = async (hash: string) => {
+            location.hash = hash;
+            search.shown = true;
+            await waitFor(() => expect(search.ready).toBe(true));
+            return search.found.map(({ lesson }) => [lesson, search.courseTitleOf(lesson)]);
+        };
+        expect(await foundAt("#/@remix/a/b")).toEqual([["@remix/a/b", undefined]]);
+        expect(await foundAt("#/course")).toEqual([["a/b", undefined]]);
+        expect(await foundAt("#/")).toEqual([
+            ["a/b", "Drydock"],
+            ["@remix/a/b", "remix"],
+        ]);
     });
 
     test("says why it cannot search, and tries again when it is opened again", async () => {

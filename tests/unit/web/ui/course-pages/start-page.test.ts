@@ -4,7 +4,6 @@ import { describe, expect, test } from "vitest";
 import { Store } from "../../../../../src/shared/state/store";
 import { KeptValues } from "../../../../../src/shared/storage/saved-values";
 import { Settings } from "../../../../../src/web/ui/common/settings.svelte";
-import type { SearchText } from "../../../../../src/course/format/search-texts";
 import { LessonSearch } from "../../../../../src/web/ui/search/lesson-search.svelte";
 import type { CourseListState } from "../../../../../src/web/ui/course-pages/course-list";
 import Pages from "../../../../../src/web/ui/course-pages/Pages.svelte";
@@ -28,7 +27,7 @@ const list = (state: Partial<CourseListState>) =>
             removed: [] as string[],
             open: async (file: Blob) => void made!.files.push(file),
             remove: async (id: string) => void made!.removed.push(id),
-            texts: async () => [] as SearchText[],
+            searchable: async () => [],
         },
     );
 let made: ReturnType<typeof list> | undefined;
