@@ -74,15 +74,33 @@ test("lessons are picked, dragged and changed, and the remix opens for a student
     await studio.shows("6 steps, 1 change");
     expect(await violations(page)).toEqual([]);
     await studio.button("Replace checks of Too much memory").click();
-    await page.locator(".view-line", { hasText: /original:\ssha-/ }).waitFor();
-    await studio.enter("Remix");
-    await part("Part 1").getByText("6 steps").click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByRole("textbox").fill('points: "5');
+    await studio.button("Save").click();
+    await studio.shows("The YAML has a mistake");
+    await dialog.getByRole("textbox").fill("points: 5");
+    await studio.button("Save").click();
     await studio.button("Replace text of Choose a memory limit").click();
-    await page
-        .locator(".view-line", { hasText: /A\suseful\slimit/ })
-        .first()
-        .waitFor();
-    await studio.shows("No problems in this course");
+    expect(await dialog.getByRole("textbox").inputValue()).toContain("A useful limit");
+    await dialog.getByRole("textbox").fill('Use the **"lecture\'s"** rule:\n\n- measure it\n');
+    await dialog.getByRole("region", { name: "Preview" }).getByRole("strong").waitFor();
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press("Escape");
+    await studio.shows("Save your changes, or discard them.");
+    await studio.button("Save").click();
+    await studio.shows("6 steps, 3 changes");
+    await studio.shows("builds on containers/lifecycle, which this course lacks");
+
+    await studio.button("Move Week 2 up").click();
+    await studio.button("Rename Part 1").click();
+    await page.getByLabel("Title", { exact: true }).fill("Limits");
+    await studio.button("Save").click();
+    await expect.poll(() => page.locator(".heading h2").allInnerTexts()).toEqual(["Week 2", "Limits"]);
+    await studio.enter("Prove");
+    await studio.shows(`Prove ${LIMITS}`);
+    await studio.button("Prove the lesson").waitFor();
+    await studio.enter("Edit");
+    await studio.shows("Choose a memory limit");
 
     await page.reload();
     await expect.poll(() => rows("Week 2"), { timeout: 30_000 }).toEqual([FLASK, SHIP]);
@@ -94,8 +112,9 @@ test("lessons are picked, dragged and changed, and the remix opens for a student
     const { files } = await importFile(new File([zip.buffer], zip.name));
     const uploaded = await readUploaded(await writePackage(files));
     const { course, problems } = parseCourse(uploaded.files, checkKinds);
-    expect(problems).toEqual([]);
-    expect(course.parts[1]!.lessons[1]!.steps.some(({ revealed }) => revealed)).toBe(true);
+    expect(problems.filter(({ code }) => code !== "lesson.missing-prerequisite")).toEqual([]);
+    expect(course.parts[1]!.lessons[0]!.steps.find(({ id }) => id === "enough")!.prose).toContain(`"lecture's"`);
+    expect(course.parts[0]!.lessons[1]!.steps.some(({ revealed }) => revealed)).toBe(true);
 
     await page.getByRole("link", { name: "Drydock: all courses" }).click();
     await studio.shows("Write a lesson in the studio");

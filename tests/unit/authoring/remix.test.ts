@@ -8,6 +8,7 @@ import { lessonsFolder, readLessons } from "../../../src/authoring/read-lessons"
 import { ServedCourses } from "../../../src/authoring/served-courses";
 import { checkKinds } from "../../../src/course/checks/registry";
 import { readPackage, writePackage } from "../../../src/course/format/packaging/course-package";
+import { packCourse } from "../../../src/course/format/packaging/pack-course";
 import { parseCourse } from "../../../src/course/format/parse/parse";
 import { root } from "../../../src/shared/node/project";
 import { COURSE, part, write } from "./remix-files";
@@ -58,7 +59,7 @@ describe("a remix of a course in a folder", () => {
         const folder = write({
             "source/course.yaml": "id: source\ntitle: Source\nsummary: The original.\n",
             "mine/course.yaml": COURSE,
-            "mine/remix.yaml": `from: ../source\n${changes && `changes:\n  containers/limits:\n    ${changes}\n`}`,
+            "mine/remix.yaml": `from: ../source\nassumes: [containers/lifecycle, containers/limits#memory]\n${changes && `changes:\n  containers/limits:\n    ${changes}\n`}`,
             "mine/01-a/part.yaml": part("a", ["containers/limits"]),
             ...more,
         });
@@ -146,4 +147,23 @@ describe("a remix of a course in a folder", () => {
 test("without remix.yaml, a listed lesson that the part lacks is a mistake", async () => {
     const { problems } = await read(write({ "course.yaml": COURSE, "01-a/part.yaml": part("a", ["images/flask"]) }));
     expect(problems).toMatchObject([{ code: "lesson.unknown-lesson", advice: expect.stringContaining("remix.yaml") }]);
+});
+
+test("a prerequisite that is missing, later or left out gets a note, and an empty part is not published", async () => {
+    const notes = async (remix: string, ...lessons: string[]) => {
+        const parts = { "01-a/part.yaml": part("a", lessons), "02-b/part.yaml": part("b", []) };
+        const { problems, files } = await read(
+            write({ "course.yaml": COURSE, ...parts, "remix.yaml": `from: drydock\n${remix}` }),
+        );
+        const index = JSON.parse(packCourse(files, checkKinds).files.get("lessons/index.json") as string);
+        expect(index.parts).toMatchObject([{ id: "a" }]);
+        return problems.map(({ message }) => message).join("\n");
+    };
+    const [lifecycle, data] = ["containers/lifecycle", "containers/data"];
+    expect(await notes("", data)).toBe(`${data} builds on ${lifecycle}, which this course lacks.`);
+    expect(await notes("", data, lifecycle)).toBe(`${data} builds on ${lifecycle}, which comes later.`);
+    expect(await notes(`assumes: [${lifecycle}]`, data)).toBe("");
+    expect(await notes("changes: { images/flask: { without: [dockerfile] } }", "images/flask")).toContain(
+        'needs "Write the Dockerfile", which is left out',
+    );
 });

@@ -2,7 +2,6 @@
 import { plainTitle } from "../../../course/format/markdown/document";
 import { newCourseId } from "../../../course/format/new-ids";
 import { listedLessons } from "../../../course/format/remix/borrow";
-import type { LessonCopy } from "../../../course/format/remix/lesson-copy";
 import { OWN_COURSE, readRemix, type Change } from "../../../course/format/remix/schema";
 import { removeInYaml, setInYaml } from "../../../course/format/yaml/edit-yaml";
 import { writeYaml } from "../../../course/format/yaml/write-yaml";
@@ -50,7 +49,35 @@ export function place(files: DraftFiles, id: string, to?: { part: string; before
             edit.change(`${folder}/part.yaml`, text => setInYaml(text, ["lessons"], rest));
     }
     if (!edit.has(REMIX)) edit.put(REMIX, writeYaml({ from: OWN_COURSE }));
+    if (!to) edit.change(REMIX, text => withoutChanges(text, id));
     return edit.edits;
+}
+
+export const withoutChanges = (text: string, id: string): string =>
+    removeInYaml(text, ["changes", id]).replace(/^changes:[^\S\n]*(\{\s*\})?\n?(?![^\S\n]|\s*#)/m, "");
+
+export function renamePart(files: DraftFiles, folder: string, fields: Pick<Heading, "title" | "summary">): Edits {
+    const edit = new LessonEdit(files, folder);
+    edit.change("part.yaml", text => setInYaml(setInYaml(text, ["title"], fields.title), ["summary"], fields.summary));
+    return edit.edits;
+}
+
+/** Parts are in the order of their folders, so this numbers those again. */
+export function movePart(files: DraftFiles, folder: string, by: -1 | 1): Edits {
+    const folders = partsIn(files).map(part => part.folder);
+    const at = folders.indexOf(folder);
+    const order = folders.toSpliced(at, 1).toSpliced(at + by, 0, folder);
+    const renamed = new Map(
+        order.map((one, index) => [one, `${String(index + 1).padStart(2, "0")}-${one.replace(/^\d+-/, "")}`]),
+    );
+    const moves = [...files].flatMap(([path, content]) => {
+        const to = path.replace(/^[^/]+(?=\/)/, part => renamed.get(part) ?? part);
+        return to === path ? [] : { path, to, content };
+    });
+    return new Map([
+        ...moves.map(({ path }) => [path, undefined] as const),
+        ...moves.map(({ to, content }) => [to, content] as const),
+    ]);
 }
 
 export function changeOf(files: DraftFiles, id: string): Change {
@@ -58,7 +85,7 @@ export function changeOf(files: DraftFiles, id: string): Change {
     return Object.hasOwn(changes, id) ? changes[id]! : { without: [], replace: {} };
 }
 
-function changeRemix(files: DraftFiles, change: (text: string) => string): Edits {
+export function changeRemix(files: DraftFiles, change: (text: string) => string): Edits {
     const edit = new LessonEdit(files, "");
     edit.change(REMIX, change);
     return edit.edits;
@@ -70,31 +97,6 @@ export function includeStep(files: DraftFiles, id: string, step: string, isInclu
     return changeRemix(files, text => {
         if (left.length > 0) return setInYaml(text, ["changes", id, "without"], left);
         if (Object.keys(replace).length > 0) return removeInYaml(text, ["changes", id, "without"]);
-        return removeInYaml(text, ["changes", id]).replace(/^changes:[^\S\n]*\n?(?![^\S\n]|\s*#)/m, "");
+        return withoutChanges(text, id);
     });
-}
-
-/** Starts the replacement as a copy of the original, for its author to edit. One that exists stays. */
-export function replaceStep(
-    files: DraftFiles,
-    id: string,
-    step: string,
-    what: "text" | "checks",
-    original: LessonCopy,
-): Edits {
-    const { replace } = changeOf(files, id);
-    const earlier = Object.hasOwn(replace, step) ? replace[step]! : undefined;
-    if (earlier?.[what] !== undefined) return new Map();
-    const fields = ["goal", "points", "expect"].map(field => [field, original.stepField(step, field)] as const);
-    const value =
-        what === "text"
-            ? `${original.stepText(step)}\n`
-            : Object.fromEntries(fields.filter(([, one]) => one !== undefined));
-    const path = ["changes", id, "replace", step];
-    // a correction that its author has not seen yet must stay reported
-    const isCurrent = !earlier || earlier.original === original.fingerprint(step, earlier);
-    const fingerprint = original.fingerprint(step, { ...earlier, [what]: value });
-    return changeRemix(files, text =>
-        setInYaml(isCurrent ? setInYaml(text, [...path, "original"], fingerprint) : text, [...path, what], value),
-    );
 }

@@ -135,7 +135,7 @@ export function packCourse(
         ...(languages.length > 0 && { translations: languages }),
         ...(hasGlossary && { glossary: true }),
         parts: parts
-            .filter(part => part.lessons.length === 0 || part.lessons.some(({ drill }) => !drill))
+            .filter(part => part.lessons.some(({ drill }) => !drill))
             .map(({ cheatSheet, ...part }) => ({
                 ...part,
                 ...(cheatSheet && !about?.exam && { cheatSheet }),

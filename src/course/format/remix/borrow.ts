@@ -17,6 +17,7 @@ import { BORROWED, REMIX_FILE } from "../read/names";
 import { YamlFile } from "../yaml/yaml-file";
 import { isFields } from "../yaml/yaml-shape";
 import { LessonCopy } from "./lesson-copy";
+import { lessonNotes, stepNote } from "./prerequisites";
 import type { Change, Remix } from "./schema";
 
 type Files = ReadonlyMap<string, FileContent>;
@@ -78,10 +79,13 @@ export function borrowLessons(files: CourseFiles, remix: Remix, source: Files): 
         const [, id, step = ""] = /^lesson:([^#]*)(?:#(.*))?/.exec(address) ?? [];
         return id !== undefined && (!present.has(id) || changeOf(remix, id)?.without.includes(step) === true);
     };
+    const order = lessonOrder(files, own);
     for (const { id, file, line } of borrowed) {
         const copy = new LessonCopy(filesBelow(source, offered.get(id)!));
         const change = changeOf(remix, id);
-        if (change) applyChange(copy, id, change, files, yaml);
+        for (const note of lessonNotes(id, copy, order, remix.assumes))
+            files.problems.push({ ...note, file, line, note: true });
+        if (change) applyChange(copy, id, change, files, remix);
         copy.unlink(isDead);
         detach(copy, offered.get(id)!, source, offered, present);
         const folder = file.replace(/part\.yaml$/, BORROWED + id.replace("/", "."));
@@ -90,6 +94,13 @@ export function borrowLessons(files: CourseFiles, remix: Remix, source: Files): 
     }
     borrowTerms(files, source);
     files.problems.push(...yaml.problems.slice(known));
+}
+
+/** `own`: the folders of the remix's own lessons, which follow those that their part lists. */
+function lessonOrder(files: Files, own: ReadonlyMap<string, string>): string[] {
+    const places = [...listedLessons(files).map(({ id, file }) => [id, file] as const), ...own];
+    const partOf = (path: string): string => path.split("/")[1]!;
+    return places.sort(([, one], [, other]) => partOf(one).localeCompare(partOf(other), "en")).map(([id]) => id);
 }
 
 const changeOf = ({ changes }: Remix, id: string): Change | undefined =>
@@ -111,7 +122,13 @@ function mayPublish(files: Files, { yaml, from }: Remix, source: Files): boolean
     );
 }
 
-function applyChange(copy: LessonCopy, id: string, { without, replace }: Change, files: Files, yaml: YamlFile): void {
+function applyChange(
+    copy: LessonCopy,
+    id: string,
+    { without, replace }: Change,
+    files: Files,
+    { yaml, assumes }: Remix,
+): void {
     const steps = copy.steps.flatMap(step => step.id ?? []);
     // a note, so that an upgrade which removes a step does not take the course down
     const exists = (step: string, path: readonly (string | number)[]): boolean => {
@@ -141,7 +158,12 @@ function applyChange(copy: LessonCopy, id: string, { without, replace }: Change,
             );
         copy.replaceStep(step, replacement, field => written?.nodeAt([...path, "checks", field]));
     }
-    without.forEach((step, index) => exists(step, ["changes", id, "without", index]) && copy.removeStep(step));
+    const left = without.filter((step, index) => exists(step, ["changes", id, "without", index]));
+    for (const step of left) {
+        const note = stepNote(id, step, copy, { without, assumed: assumes });
+        if (note) yaml.note(["changes", id, "without"], note.code, note.message, note.advice);
+    }
+    for (const step of left) copy.removeStep(step);
 }
 
 /** Gives the lesson what it got from its own course and part, and from lessons that the remix lacks. */

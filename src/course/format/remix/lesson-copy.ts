@@ -29,6 +29,16 @@ export class LessonCopy {
         return parseDocument(this.#text("lesson.md")).steps;
     }
 
+    /** Ids of lessons. */
+    get prerequisites(): string[] {
+        const { header } = parseDocument(this.#text("lesson.md"));
+        return (header && YamlTemplate.read(header.text)?.textsAt(["requires", "lessons", "*"])) ?? [];
+    }
+
+    needsOf(step: string): string[] {
+        return YamlTemplate.read(this.#text("checks.yaml"))?.textsAt([step, "needs", "*"]) ?? [];
+    }
+
     stepText(step: string): string {
         return sectionOf(uncommented(this.#text("lesson.md")).text, ofProse, step);
     }
@@ -53,7 +63,7 @@ export class LessonCopy {
 
     /** The steps that needed it need what it needed. */
     removeStep(step: string): void {
-        const inherited = YamlTemplate.read(this.#text("checks.yaml"))?.textsAt([step, "needs", "*"]) ?? [];
+        const inherited = this.needsOf(step);
         this.#change("lesson.md", text => withSection(text, ofProse, step, undefined));
         this.#change("solve.sh", text => withSection(text, ofSolution, step, undefined));
         for (const file of ["checks.yaml", HIDDEN_FILE])

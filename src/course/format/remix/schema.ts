@@ -31,6 +31,12 @@ export const remixSchema = v.strictObject({
         line,
         v.description(`The other course: \`${OWN_COURSE}\`, or its folder, relative to this course's: ../basics.`),
     ),
+    assumes: v.pipe(
+        v.optional(v.array(line), []),
+        v.description(
+            "Prerequisites that `lint` need not warn of: ids of lessons, or LESSON#STEP for a step that is left out.",
+        ),
+    ),
     changes: v.pipe(v.optional(v.record(v.string(), changeSchema), {}), v.description("By the lesson's id.")),
 });
 

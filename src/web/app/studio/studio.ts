@@ -117,7 +117,7 @@ async function showDraft(
     const bench = new PageBench(machines, await openDraftLesson({ ...playground, id: "draft" }), {
         notices,
         settings,
-        picture: (_lesson, name) => pictureOf(draft.files.state, studio.course.folder, name),
+        picture: (_lesson, name) => pictureOf(studio.course.remix.readable, studio.course.folder, name),
         navigate: id => studio.openLesson(id),
     });
     const images = await machines.images().catch((thrown: unknown) => {

@@ -24,7 +24,9 @@ export function lessonToGoOn(course: CourseOnShow, last?: string): LessonOnShow 
     const at = lessons.findIndex(lesson => lesson.id === last);
     const inTurn = [...lessons.slice(Math.max(0, at)), ...lessons.slice(0, Math.max(0, at))];
     const open = inTurn.filter(lesson => !lesson.finished);
-    const ready = (lesson: LessonOnShow) => pathTo(course, lesson).every(before => before.finished);
+    // a remix may put a lesson before its prerequisite
+    const ready = (lesson: LessonOnShow) =>
+        pathTo(course, lesson).every(before => before.finished || lessons.indexOf(before) > lessons.indexOf(lesson));
     return open.find(lesson => lesson.id === last) ?? open.find(ready) ?? open[0] ?? lessons[0];
 }
 

@@ -39,10 +39,10 @@
     $effect(() => recording.store());
     $effect(() => history.replaceState(null, "", addressOfDraft(record.id, course.folder)));
     $effect(() => {
-        const { lesson, heading, lessons } = course;
+        const { lesson, heading, all } = course;
         untrack(() => {
             if (lesson) bench.show(lesson, course.folder).catch(studio.report);
-            else if (!heading && lessons.length > 0) studio.select(null); // its folder was deleted
+            else if (!heading && all.length > 0) studio.select(null); // it was deleted, or is a remix's first
         });
     });
 
@@ -60,14 +60,14 @@
         <select
             class="form-input"
             aria-label="Lesson"
-            hidden={course.lessons.length === 0}
+            hidden={course.all.length === 0}
             value={course.folder}
             onchange={async ({ currentTarget }) => {
                 await studio.changeLesson(currentTarget.value);
                 currentTarget.value = course.folder;
             }}
         >
-            {#each course.lessons as { path, folder, title } (path)}<option value={folder}>{title}</option>{/each}
+            {#each course.all as { path, folder, title } (path)}<option value={folder}>{title}</option>{/each}
         </select>
         <button class="icon-button" aria-label="New lesson" title="New lesson" onclick={() => (isAdding = true)}
             ><Plus size={17} /></button

@@ -14,14 +14,18 @@ export class CourseView {
     #files = $state.raw<DraftFiles>(new Map());
     folder = $state("");
     readonly about = $derived(aboutCourse(this.#files));
-    readonly lessons = $derived(lessonsIn(this.#files));
-    readonly heading = $derived(this.lessons.find(({ folder }) => folder === this.folder));
     readonly remix: Remix;
+    /** The author's own. */
+    readonly lessons = $derived(lessonsIn(this.#files));
+    readonly borrowed = $derived.by(() => lessonsIn(this.remix.readable).filter(({ path }) => !this.#files.has(path)));
+    readonly all = $derived([...this.lessons, ...this.borrowed]);
+    readonly heading = $derived(this.all.find(({ folder }) => folder === this.folder));
+    readonly isBorrowed = $derived(this.borrowed.some(({ folder }) => folder === this.folder));
     readonly lesson = $derived.by(() => this.heading && readLesson(this.remix.readable, this.folder));
-    readonly problems = $derived.by(() => [
-        ...(this.heading ? this.certain(lessonProblems(this.remix.readable, this.folder, this.images)) : []),
-        ...this.remix.problems,
-    ]);
+    readonly problems = $derived.by(() => {
+        const found = this.heading ? this.certain(lessonProblems(this.remix.readable, this.folder, this.images)) : [];
+        return [...(this.isBorrowed ? this.remix.located(found) : found), ...this.remix.problems];
+    });
 
     /** `images`: none if the site does not tell. */
     constructor(
@@ -42,12 +46,12 @@ export class CourseView {
 
     /** Of the lesson that is being worked on. */
     get reference(): LessonReference | undefined {
-        return this.heading && referenceTo(this.heading, this.lessons);
+        return this.heading && referenceTo(this.heading, this.all);
     }
 
     /** Turns to that lesson, wherever its folder is now. Returns false, and changes nothing, if it is gone. */
     follow(reference: LessonReference): boolean {
-        const found = findLesson(reference, this.lessons);
+        const found = findLesson(reference, this.all);
         if (found) this.folder = found.folder;
         return found !== undefined;
     }
@@ -65,11 +69,7 @@ export class CourseView {
     requireLesson(): Lesson {
         if (this.lesson) return this.lesson;
         if (!this.heading && this.remix.isRemix)
-            throw new DrydockError(
-                "studio.unreadable",
-                "Record, Try and Prove are for your own lessons, and this course has none yet.",
-                "To try the remix, download it under Publish, and open that file on the start page.",
-            );
+            throw new DrydockError("studio.unreadable", "This course has no lesson yet.", "Add one under Remix.");
         throw new DrydockError("studio.unreadable", "The lesson cannot be read.", "Correct its problems under Edit.");
     }
 }

@@ -85,29 +85,35 @@ export class Studio {
     /** `folder`: of the lesson that the address names. */
     async open(folder: string | null): Promise<void> {
         await this.recording.recover();
+        if (this.course.remix.isRemix) await this.course.remix.load();
         this.select(this.recording.take?.folder ?? folder);
         if (this.course.lesson) await this.parts.bench.show(this.course.lesson, this.course.folder);
         if (this.recording.take) this.#mode = "Record";
-        else if (!this.course.heading && this.course.remix.isRemix) this.#mode = "Remix";
+        else if ((!this.course.heading || this.course.isBorrowed) && this.course.remix.isRemix) this.#mode = "Remix";
     }
 
     /** The first lesson, if there is none in that folder. */
     select(folder: string | null): void {
-        const { lessons } = this.course;
-        const heading = lessons.find(one => one.folder === folder) ?? lessons[0];
+        const { all } = this.course;
+        const heading = all.find(one => one.folder === folder) ?? all[0];
         this.course.folder = heading?.folder ?? "";
+        if (this.course.isBorrowed && !["Record", "Try"].includes(this.#mode)) return;
         this.#mode = "Edit";
-        if (heading) void this.editor.show(heading.path, { quiet: true });
+        if (heading && !this.course.isBorrowed) void this.editor.show(heading.path, { quiet: true });
     }
 
     /** `id`: within the page. */
     openLesson(id: string): void {
-        const heading = this.course.lessons.find(one => id.endsWith(`/${one.id}`));
+        const heading = this.course.all.find(one => id.endsWith(`/${one.id}`));
         if (heading) void this.changeLesson(heading.folder);
     }
 
-    async changeLesson(folder: string): Promise<void> {
-        if (await this.#mayTakeMachine()) this.select(folder);
+    /** Resolves to false if the machine cannot be given up. */
+    async changeLesson(folder: string): Promise<boolean> {
+        const isSame = folder === this.course.folder && this.course.isBorrowed;
+        if (!isSame && !(await this.#mayTakeMachine())) return false;
+        this.select(folder);
+        return true;
     }
 
     async addLesson(lesson: NewLesson): Promise<void> {
@@ -145,6 +151,8 @@ export class Studio {
         await this.editor.saveAll();
         if (mode === "Try" && bench.user.state !== "student")
             return bench.triedFiles.length > 0 ? this.#resumeTry() : this.tryAsStudent();
+        if (mode === "Record" && this.course.isBorrowed)
+            return bench.workbench.notices.say("You can record only in your own lessons. Change this one under Remix.");
         if (mode === "Record" && this.course.lesson?.project)
             return bench.workbench.notices.say("A project has no steps to record. Write its items under Edit.");
         if (mode === "Record" && this.holder === "Prove") return this.#sayHeld();

@@ -1,6 +1,7 @@
 <script lang="ts">
     import { english } from "../../../../shared/i18n/translate";
     import type { Step } from "../../../../course/format/lesson";
+    import { WITHHELD_FILE } from "../../../../course/format/packaging/withheld";
     import ProblemList from "../ProblemList.svelte";
     import type { Studio } from "../studio.svelte";
     import TaskStatus from "../TaskStatus.svelte";
@@ -36,6 +37,13 @@
     {#if mistakes.length > 0}
         <p>Correct these first:</p>
         <ProblemList problems={mistakes} onshow={problem => studio.showProblem(problem)} />
+    {:else if course.remix.readable.has(`${course.folder}/${WITHHELD_FILE}`) && course.isBorrowed}<p
+            class="studio-note"
+        >
+            This site withholds the lesson's solution. Download the course's folder under Publish, and run <code
+                >drydock solve</code
+            > on it.
+        </p>
     {:else if !course.lesson?.steps.length}<p class="studio-note">Record a step first.</p>
     {:else}<div>
             <button class="button primary" disabled={proof.task.isBusy} onclick={() => studio.prove()}

@@ -5,6 +5,7 @@ import { classmateSeed, furtherSeeds } from "../../../../authoring/solver/studen
 import { readLesson } from "../../../../authoring/studio/lessons/read-lesson";
 import type { Lesson } from "../../../../course/format/lesson";
 import { withHidden } from "../../../../course/format/parse/hidden";
+import { sameBytes } from "../../../../shared/bytes/same-bytes";
 import { DrydockError } from "../../../../shared/errors";
 import type { DraftFiles } from "../../../../shared/storage/saved-drafts";
 import { plainText } from "../../../../shared/text/plain-text";
@@ -47,10 +48,13 @@ export class ProofView {
 
     /** Whether the lesson's files have changed since its last proof began. */
     isStale(folder: string): boolean {
-        const [then, now] = [this.#proofs[folder]?.files, this.course.files];
-        return [...(then?.keys() ?? []), ...now.keys()].some(
-            path => path.startsWith(`${folder}/`) && then?.get(path) !== now.get(path),
-        );
+        const [then, now] = [this.#proofs[folder]?.files, this.course.remix.readable];
+        return [...(then?.keys() ?? []), ...now.keys()].some(path => {
+            if (!path.startsWith(`${folder}/`)) return false;
+            const [one, other] = [then?.get(path), now.get(path)];
+            // a borrowed lesson's files are made anew after each save
+            return one !== other && !(one && other && sameBytes(one, other));
+        });
     }
 
     /** undefined: no proof of the lesson as it is now has ended. */
@@ -60,7 +64,7 @@ export class ProofView {
 
     run(): Promise<void> {
         return this.task.run(async ({ signal, progress }) => {
-            const { files, folder } = this.course;
+            const [files, { folder }] = [this.course.remix.readable, this.course];
             const lesson = withHidden(this.course.requireLesson());
             const withSeed = (seed: string): Lesson => {
                 const other = readLesson(files, folder, seed);

@@ -41,6 +41,13 @@
                     >{scriptedCommand(action)}</code
                 >.
             </p>
+        {:else if action.code === undefined && !isEndless({ ...action, code: 0 })}
+            <p class="form-note">
+                It was still running when you stopped. If it never exits and is ticked, students get it to copy.
+                <button type="button" class="button" onclick={() => Object.assign(command, { code: 0, isKept: true })}
+                    >It exits by itself: keep it</button
+                >
+            </p>
         {:else if isEndless(action)}
             <p class="form-note">
                 It does not exit by itself, so no solution can run it. If it is ticked, students get it to copy.

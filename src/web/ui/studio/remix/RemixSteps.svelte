@@ -1,10 +1,10 @@
 <script lang="ts">
     import { english } from "../../../../shared/i18n/translate";
     import type { Edits } from "../../../../authoring/studio/drafts/draft";
-    import { aboveLessons } from "../../../../authoring/studio/lessons/outline";
-    import { changeOf, includeStep, replaceStep } from "../../../../authoring/studio/remix/arrange";
-    import { readRemix } from "../../../../course/format/remix/schema";
+    import { changeOf, includeStep } from "../../../../authoring/studio/remix/arrange";
+    import type { Replaced } from "../../../../authoring/studio/remix/replace-step";
     import type { Studio } from "../studio.svelte";
+    import ReplaceDialog from "./ReplaceDialog.svelte";
 
     let { studio, id, save }: { studio: Studio; id: string; save: (edits: () => Edits) => Promise<void> } = $props();
     const { course } = $derived(studio);
@@ -12,17 +12,18 @@
     const steps = $derived(original?.steps.flatMap(step => (step.id ? { id: step.id, title: step.title } : [])) ?? []);
     const { without, replace } = $derived(changeOf(course.files, id));
     const changes = $derived(without.length + Object.keys(replace).length);
+    let editing = $state.raw<{ title: string; replaced: Replaced }>();
 
     async function include(box: HTMLInputElement, step: string): Promise<void> {
         await save(() => includeStep(course.files, id, step, box.checked));
         box.checked = !without.includes(step);
     }
 
-    async function edit(step: string, what: "text" | "checks"): Promise<void> {
-        await save(() => replaceStep(course.files, id, step, what, original!));
-        const files = aboveLessons(course.files);
-        const line = readRemix(files).remix?.yaml.lineOf(["changes", id, "replace", step, what]) ?? 1;
-        await studio.showProblem({ file: files.savedAs("lessons/remix.yaml").slice("lessons/".length), line });
+    async function edit(step: { id: string; title: string }, what: Replaced["what"]): Promise<void> {
+        // the preview has the pictures and terms of the open lesson, and its problems are listed afterwards
+        const heading = course.borrowed.find(one => one.id === id);
+        if (heading && !(await studio.changeLesson(heading.folder))) return;
+        editing = { title: step.title, replaced: { lesson: id, step: step.id, what, original: original! } };
     }
 </script>
 
@@ -51,7 +52,7 @@
                             class="button quiet"
                             aria-label="{label} of {step.title}"
                             disabled={!isIn}
-                            onclick={() => edit(step.id, what)}>{label}</button
+                            onclick={() => edit(step, what)}>{label}</button
                         >
                     {/each}
                 </li>
@@ -59,6 +60,7 @@
         </ul>
     </details>
 {/if}
+{#if editing}<ReplaceDialog {course} {...editing} onclose={() => (editing = undefined)} />{/if}
 
 <style>
     details {

@@ -6,12 +6,13 @@
     import { onMount, tick, untrack } from "svelte";
     import type { Edits } from "../../../../authoring/studio/drafts/draft";
     import { newPart } from "../../../../authoring/studio/lessons/new-lesson";
-    import { arrangement, place, type ArrangedPart } from "../../../../authoring/studio/remix/arrange";
+    import { arrangement, changeOf, place, type ArrangedPart } from "../../../../authoring/studio/remix/arrange";
     import Problem from "../../forms/Problem.svelte";
     import RequiredText from "../../forms/RequiredText.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import ProblemList from "../ProblemList.svelte";
     import type { Studio } from "../studio.svelte";
+    import PartHeading from "./PartHeading.svelte";
     import RemixSteps from "./RemixSteps.svelte";
     import SourceList from "./SourceList.svelte";
 
@@ -28,6 +29,7 @@
             [...remix.offered.flatMap(({ lessons }) => lessons), ...course.lessons].map(one => [one.id, one.title]),
         ),
     );
+    const problems = $derived(course.isBorrowed ? course.problems : remix.problems);
     let dragged = $state<string>();
     let over = $state.raw<Target>();
     let announcement = $state("");
@@ -49,6 +51,17 @@
         await tick();
         // a row that has moved is a new element
         if (focused) document.querySelector<HTMLElement>(`[aria-label="${CSS.escape(focused)}"]`)?.focus();
+    }
+
+    async function remove(id: string): Promise<void> {
+        const asked = {
+            title: `Remove ${titleOf(id)}?`,
+            text: "The text and checks that you wrote for it are removed too.",
+            yes: "Remove",
+            no: "Cancel",
+        };
+        const hasOwnWork = Object.keys(changeOf(course.files, id).replace).length > 0;
+        if (!hasOwnWork || (await studio.parts.bench.workbench.question.ask(asked))) await move(id);
     }
 
     /** One place up or down, into the neighbouring part at either end. */
@@ -108,7 +121,7 @@
                     ondragover={event => dragOver(event, part)}
                     ondrop={drop}
                 >
-                    <h2>{part.title}</h2>
+                    <PartHeading {studio} {part} isFirst={part === parts[0]} isLast={part === parts.at(-1)} {save} />
                     <ol class="studio-list">
                         {#each part.lessons as id (id)}
                             {@const [up, down] = [beside(part, id, -1), beside(part, id, 1)]}
@@ -137,7 +150,7 @@
                                         class="icon-button"
                                         aria-label="Remove {titleOf(id)}"
                                         disabled={ownFolder(id) !== undefined}
-                                        onclick={() => move(id)}><X size={15} /></button
+                                        onclick={() => remove(id)}><X size={15} /></button
                                     >
                                 </div>
                                 {#if ownFolder(id) === undefined}<RemixSteps {studio} {id} {save} />{/if}
@@ -159,10 +172,7 @@
                 <RequiredText label="What it teaches" maxlength={300} bind:value={summary} />
                 <div><button class="button">Add the part</button></div>
             </form>
-            {#if remix.problems.length > 0}<ProblemList
-                    problems={remix.problems}
-                    onshow={problem => studio.showProblem(problem)}
-                />{/if}
+            {#if problems.length > 0}<ProblemList {problems} onshow={problem => studio.showProblem(problem)} />{/if}
         </div>
         {#if remix.folder === undefined}
             <SourceList offered={remix.offered} {parts} onadd={(id, part) => move(id, { part })} ondrag={startDrag} />

@@ -3,6 +3,7 @@ import { aboveLessons, courseFilesOf } from "../../../../authoring/studio/lesson
 import { inDraft } from "../../../../authoring/studio/lessons/read-lesson";
 import type { SiteSource, Source } from "../../../../authoring/studio/remix/site-source";
 import type { Problem } from "../../../../course/format/lesson";
+import { comesFromWithholding } from "../../../../course/format/packaging/withheld";
 import type { CourseFiles } from "../../../../course/format/read/course-files";
 import { REMIX_FILE } from "../../../../course/format/read/names";
 import { borrowLessons, filesBelow, listedLessons } from "../../../../course/format/remix/borrow";
@@ -34,7 +35,10 @@ export class Remix {
         this.isLoading
             ? []
             : (this.#resolved?.problems ?? [])
-                  .filter(({ file, code }) => file === REMIX_FILE || code === "lesson.unknown-lesson")
+                  .filter(
+                      ({ file, code }) =>
+                          file === REMIX_FILE || /^lesson\.(unknown-lesson|missing-prerequisite)$/.test(code),
+                  )
                   .map(inDraft),
     );
 
@@ -80,6 +84,16 @@ export class Remix {
     original(id: string): LessonCopy | undefined {
         const folder = this.#source?.folders.get(id);
         return folder === undefined ? undefined : new LessonCopy(filesBelow(this.#source!.files, folder));
+    }
+
+    /** Those of a borrowed lesson's problems that its author can mend, at their place in the draft. */
+    located(problems: readonly Problem[]): Problem[] {
+        const files = this.#resolved;
+        if (!files) return [];
+        return problems
+            .map(problem => ({ ...problem, file: `lessons/${problem.file}` }))
+            .filter(problem => !files.originOf(problem.file) || !(problem.note ?? comesFromWithholding(problem, files)))
+            .map(problem => inDraft(files.located(problem)));
     }
 
     resolve(draft: DraftFiles): CourseFiles {
