@@ -11,6 +11,7 @@ const AGAIN = "Run the command again; finished stages are not built again.";
 
 interface Child {
     process: ChildProcessByStdio<Writable, Readable, null>;
+    dismiss(): void;
     /** Of its running jobs, by id. */
     listeners: Map<number, (event: JobEvent) => void>;
 }
@@ -23,10 +24,14 @@ export class Worker {
     #nextId = 1;
     #isClosed = false;
 
-    /** The process exits after `idleTime` milliseconds without a job. */
+    /**
+     * The process exits after `idleTime` milliseconds without a job. One that should exit is killed after `grace`
+     * milliseconds, since at low priority a busy computer may never let it finish.
+     */
     constructor(
         private readonly command: readonly string[],
         private readonly idleTime: number,
+        private readonly grace: number = 10_000,
     ) {}
 
     /** Rejects with the job's error, or with "image.interrupted" if the process exits first or was closed. */
@@ -65,10 +70,9 @@ export class Worker {
         await Promise.all(this.#exits);
     }
 
-    /** No signal: on Windows it would leave no time to clean up. */
     #dismiss(): void {
         clearTimeout(this.#idle);
-        this.#child?.process.stdin.end();
+        this.#child?.dismiss();
         this.#child = undefined;
     }
 
@@ -76,7 +80,14 @@ export class Worker {
         const [program, ...argv] = this.command;
         const detached = background && NEEDS_OWN_SESSION;
         const spawned = spawn(program!, argv, { cwd: root, detached, stdio: ["pipe", "pipe", "inherit"] });
-        const child: Child = { process: spawned, listeners: new Map() };
+        // No signal at first: on Windows it would leave no time to clean up.
+        const dismiss = (): void => {
+            spawned.stdin.end();
+            const kill = (): unknown => (detached ? process.kill(-spawned.pid!, "SIGKILL") : spawned.kill("SIGKILL"));
+            const timer = setTimeout(kill, this.grace);
+            spawned.once("exit", () => clearTimeout(timer));
+        };
+        const child: Child = { process: spawned, listeners: new Map(), dismiss };
         spawned.stdin.on("error", () => undefined); // it has exited, which is reported below
         createInterface({ input: spawned.stdout }).on("line", line => {
             const event = JSON.parse(line) as FromWorker;
