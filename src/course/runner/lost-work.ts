@@ -22,7 +22,9 @@ export function onlyLooks(line: string): boolean {
         .every(({ verb: [program, ...rest] }) =>
             program === "docker"
                 ? looking.includes(rest.join(" "))
-                : /^(ls|cat|head|tail|grep|curl|echo)$/.test(program ?? ""),
+                : /^(ls|cat|head|tail|grep|curl|echo|clear|reset|pwd|whoami|which|history|less|wc)$/.test(
+                      program ?? "",
+                  ),
         );
 }
 

@@ -135,7 +135,8 @@ export function mirroredImages(
             for (const header of Object.entries(note(`${substitute} ${failure.message}`))) own.headers.set(...header);
         if (!failure || (own.status !== 403 && own.status !== 404)) return own;
         if (isMissing(failure) && !isOther && !isTag) return own;
-        const words = (isMissing(failure) ? failure.message : wordsOf(failure)) + missing;
+        const hint = isTag ? ` Check the spelling of ${image}.` : "";
+        const words = (isMissing(failure) ? failure.message + hint : wordsOf(failure)) + missing;
         // BuildKit asks with HEAD, and shows the first status line that is not a 404's. It would retry a 429.
         const status = hostname === mirrorHost || (isOther && head) ? 403 : 404;
         const code = failure.code === RATE_LIMITED ? "TOOMANYREQUESTS" : status === 403 ? "DENIED" : "MANIFEST_UNKNOWN";

@@ -68,6 +68,9 @@ const plainBrackets = { enabled: false, independentColorPoolPerBracketType: fals
 
 const fontFamily = () => getComputedStyle(document.documentElement).getPropertyValue("--mono");
 
+/** How many have been made. Two cannot have one address. */
+let models = 0;
+
 /** The page's code editor: shows one open file at a time and keeps the undo history and scroll position of each. */
 export class Surface {
     readonly element = document.createElement("div");
@@ -276,7 +279,9 @@ export class Surface {
     }
 
     #open(file: OpenFile): Shown {
-        const model = monaco.editor.createModel(file.text, languageOf(file.path, file.text).id);
+        // Monaco's box for a problem takes its title from the address
+        const address = monaco.Uri.from({ scheme: "inmemory", path: `/${++models}/${file.path}` });
+        const model = monaco.editor.createModel(file.text, languageOf(file.path, file.text).id, address);
         const lifetime = new Lifetime();
         lifetime.add(() => model.dispose());
         let replacing = false;

@@ -97,7 +97,7 @@ export function transferSummary({ kind, layers, existing, state, standIn, missin
         existing === 0
             ? msg("{layers, plural, one {# layer} other {# layers}}", { layers })
             : existing === layers
-              ? msg("{layers, plural, one {# layer, which already exists} other {# layers, all already exist}}", {
+              ? msg("{layers, plural, one {# layer} other {# layers}}, no transfer needed", {
                     layers,
                 })
               : msg(
