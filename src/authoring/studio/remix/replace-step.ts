@@ -1,10 +1,9 @@
 /** A remix's own text or checks for a borrowed step, as its author edits them: Markdown, or a step's fields in YAML. */
-import { isMap, isNode, parseDocument, stringify } from "yaml";
 import type { LessonCopy } from "../../../course/format/remix/lesson-copy";
 import type { Replacement } from "../../../course/format/remix/schema";
 import { removeInYaml, setInYaml } from "../../../course/format/yaml/edit-yaml";
 import { writeYaml } from "../../../course/format/yaml/write-yaml";
-import { DrydockError } from "../../../shared/errors";
+import { readFields, writtenAt } from "../../../course/format/yaml/yaml-fields";
 import type { DraftFiles } from "../../../shared/storage/saved-drafts";
 import type { Edits } from "../drafts/draft";
 import { LessonEdit } from "../lessons/lesson-edit";
@@ -26,42 +25,20 @@ export const replacementOf = (files: DraftFiles, { lesson, step }: Replaced): Re
 export function editableText(files: DraftFiles, replaced: Replaced): string {
     const { step, what, original } = replaced;
     if (what === "text") return replacementOf(files, replaced)?.text ?? `${original.stepText(step)}\n`;
-    // as it is written, since 1.10 is not 1.1
-    const written = parseDocument(new LessonEdit(files, "").text("remix.yaml")).getIn(
-        [...pathOf(replaced), what],
-        true,
-    );
-    if (isNode(written)) return stringify(written, { lineWidth: 0 });
-    return writeYaml(
-        Object.fromEntries(["goal", "points", "expect"].map(field => [field, original.stepField(step, field)])),
+    const fields = ["goal", "points", "expect"].map(field => [field, original.stepField(step, field)] as const);
+    return (
+        writtenAt(new LessonEdit(files, "").text("remix.yaml"), [...pathOf(replaced), what]) ??
+        writeYaml(Object.fromEntries(fields))
     );
 }
 
-function fieldsIn(typed: string): { value: unknown; checks: Record<string, unknown> } {
-    const document = parseDocument(typed);
-    const [error] = document.errors;
-    if (!error && isMap(document.contents))
-        return { value: document.contents, checks: document.toJS() as Record<string, unknown> };
-    throw new DrydockError(
-        "remix.bad-checks",
-        error
-            ? `The YAML has a mistake: ${error.message.split("\n")[0]!.replace(/:$/, "")}.`
-            : "The checks have no fields.",
-        'Write fields of a step, such as "points: 5".',
-    );
-}
-
-/** `typed` undefined restores the original. Throws "remix.bad-checks" and "yaml.not-editable". */
+/** `typed` undefined restores the original. Throws "yaml.no-fields" and "yaml.not-editable". */
 export function replaceStep(files: DraftFiles, replaced: Replaced, typed: string | undefined): Edits {
     const { lesson, step, what, original } = replaced;
     const [earlier, path] = [replacementOf(files, replaced), pathOf(replaced)];
-    const { value, ...field } =
-        typed === undefined
-            ? { value: undefined, [what]: undefined }
-            : what === "text"
-              ? { value: `${typed.trim()}\n`, text: typed }
-              : fieldsIn(typed);
-    const next: Replacement = { ...earlier, ...field };
+    const checks = typed !== undefined && what === "checks" ? readFields(typed) : undefined;
+    const value = checks?.written ?? (typed === undefined ? undefined : `${typed.trim()}\n`);
+    const next: Replacement = { ...earlier, [what]: checks?.fields ?? value };
     // a correction that its author has not seen yet must stay reported
     const isCurrent = !earlier || earlier.original === original.fingerprint(step, earlier);
     return changeRemix(files, text => {
