@@ -24,6 +24,10 @@ test("everything outside the reference has at most 18,000 words, code and tables
     expect(counted.map(textOf).join("\n").split(/\s+/).length).toBeLessThanOrEqual(18_000);
 });
 
+test("the threat model has at most 2,500 words", () => {
+    expect(textOf("SECURITY.md").split(/\s+/).length).toBeLessThanOrEqual(2_500);
+});
+
 test("the contents, and so the sidebar and the search, have every page", () => {
     expect(new Set([CONTENTS, ...targetsOf(CONTENTS).map(({ path }) => path)])).toEqual(new Set(pages));
 });

@@ -1,4 +1,4 @@
-/** Registries that no list names, which a guest may choose while it has the internet. SECURITY.md names some of these tests. */
+/** Registries that no list names, which a guest may choose while it has the internet. */
 import { expect, test } from "vitest";
 import { publicFetch, type Fetch } from "../../../../src/hosting/outbound/fetch";
 import { digestOf } from "../../../../src/sandbox/internet/hub/digest";

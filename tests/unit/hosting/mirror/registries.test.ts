@@ -1,4 +1,4 @@
-/** GitHub's, Quay's and Kubernetes' registries, and Docker Hub's login and rate limit. SECURITY.md names some of these tests. */
+/** GitHub's, Quay's and Kubernetes' registries, and Docker Hub's login and rate limit. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";

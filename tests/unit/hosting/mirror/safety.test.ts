@@ -1,4 +1,4 @@
-/** What the mirror must not do, and its cache. SECURITY.md names these tests. */
+/** What the mirror must not do, and its cache. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
