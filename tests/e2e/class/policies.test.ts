@@ -94,6 +94,7 @@ test("a student spends a late day, disputes an item, and gets the new mark, as d
     });
 
     await step("the answer and the new mark reach Ada and the LMS", async () => {
+        clock.now += 60_000;
         await ada.bringToFront();
         await shows(ada, "Your mark: 95 of 100 points");
         await shows(ada, "Answer: So it does.");

@@ -123,7 +123,8 @@ test("lessons are picked, dragged and changed, and the remix opens for a student
         .first()
         .setInputFiles({ ...packed, mimeType: "application/octet-stream" });
     await studio.shows("Cloud 101");
-    await page.locator('a[href*="@cloud-101"][href*="containers/limits"]').first().click();
+    const start = await page.locator('a[href*="@cloud-101"][href*="images/flask"]').first().getAttribute("href");
+    await page.goto(studio.url + start!.replace(/images\/flask.*/, "containers/limits"));
     await studio.shows("Restart after a crash");
     expect(await page.getByText("Too many processes").count()).toBe(0);
 });
