@@ -15,7 +15,7 @@ import { startServer, type RunningServer } from "../../src/hosting/server/server
 import type { ImageManifest } from "../../src/machine/image/image";
 import { PUBLISHED_EMULATOR } from "../../src/machine/image/known-emulator";
 import { writeEmulator } from "../../src/machine/emulator/node/emulator-files";
-import { manifest } from "../unit/machine/v86/fake-manifest";
+import { manifest } from "../unit/machine/emulator/fake-manifest";
 
 /** Shows that it ran: the request that it makes can be seen. */
 const script = `fetch(new URL("ran", import.meta.url)); export class V86 { constructor() { fetch(new URL("ran", import.meta.url)); } }`;

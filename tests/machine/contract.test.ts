@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stagesFolder } from "../../src/shared/node/cache";
-import { createNodeMachine } from "../../src/machine/emulator/node/start";
+import { createNodeMachine } from "../../src/machine/emulator/node/node-machine";
 import { NativeMachine } from "../../src/machine/native/native-machine";
 import { TestGateway } from "../gateway/test-gateway";
 import { onTestFinished } from "vitest";

@@ -10,8 +10,8 @@ import { currentImage } from "../../src/image/store/current-image";
 import { addBytes } from "../../src/image/builder/formats/manifest-files";
 import { HASH_BYTES } from "../../src/machine/image/chunk-table";
 import type { ImageManifest } from "../../src/machine/image/image";
-import { createNodeMachine } from "../../src/machine/v86/node/node-machine";
-import { zstdCompressSync } from "../unit/machine/v86/zstd-frame";
+import { createNodeMachine } from "../../src/machine/emulator/node/node-machine";
+import { zstdCompressSync } from "../unit/machine/emulator/zstd-frame";
 import { imageBase } from "./machine";
 
 /** May add files to `folder`, but must not write into any: they are the current image's too. */

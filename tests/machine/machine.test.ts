@@ -9,10 +9,10 @@ import type { Agent } from "../../src/machine/agent/agent";
 import { until } from "../../src/shared/async/abort";
 import type { ImageManifest } from "../../src/machine/image/image";
 import type { MachineState } from "../../src/machine/machine";
-import { readPieces, SavedState } from "../../src/machine/v86/image/saved-state";
+import { readPieces, SavedState } from "../../src/machine/emulator/saved-state";
 import { openGuest } from "../../src/machine/guest/guest";
-import { createNodeMachine, openThread } from "../../src/machine/v86/node/node-machine";
-import { RemoteMachine, type WorkerLink } from "../../src/machine/v86/remote-machine";
+import { createNodeMachine, openThread } from "../../src/machine/emulator/node/node-machine";
+import { RemoteMachine, type WorkerLink } from "../../src/machine/emulator/remote-machine";
 import { freezeTab, LONG_FREEZE, suspendComputer } from "./frozen-tab";
 import { imageBase, startMachine, type StartedVm, type StartOptions } from "./machine";
 

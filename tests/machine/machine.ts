@@ -8,7 +8,8 @@ import type { Docker } from "../../src/machine/docker/docker";
 import { openGuest, type Guest, type GuestOptions } from "../../src/machine/guest/guest";
 import { createInternet } from "../../src/sandbox/internet/router";
 import type { Machine, MachineOptions } from "../../src/machine/machine";
-import { createNodeMachine, type EmulatedMachine } from "../../src/machine/emulator/node/start";
+import type { EmulatedMachine } from "../../src/machine/emulator/emulated-machine";
+import { createNodeMachine } from "../../src/machine/emulator/node/node-machine";
 import { canRunNatively, NativeMachine } from "../../src/machine/native/native-machine";
 import { stagesFolder } from "../../src/shared/node/cache";
 

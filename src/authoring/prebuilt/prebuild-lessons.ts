@@ -93,7 +93,7 @@ async function wantedIn(
                         name: `compact-${kind}`,
                         code: [
                             "src/authoring/prebuilt/compact/compact.ts",
-                            "src/machine/v86/checkpoints/separate-disk.ts",
+                            "src/machine/emulator/checkpoints/separate-disk.ts",
                         ],
                         inputs: [checkpoint.stage.key, JSON.stringify(cluster)],
                         needs: [],

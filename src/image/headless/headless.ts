@@ -12,7 +12,7 @@ import { withMirror } from "../../sandbox/internet/mirror/with-mirror";
 import { withUnpackedPulls } from "../../sandbox/pulls/with-unpacked-pulls";
 import { GuestRelay } from "../../sandbox/relay/guest-relay";
 import type { Relay } from "../../sandbox/relay/relay";
-import { createNodeMachine } from "../../machine/emulator/node/start";
+import { createNodeMachine } from "../../machine/emulator/node/node-machine";
 import type { Machine, MachineOptions } from "../../machine/machine";
 import { currentImage, type BuiltImage } from "../store/current-image";
 import { createNodeInternet, type NodeInternetOptions } from "./headless-internet";

@@ -22,7 +22,7 @@ export const runFirstInWorkers = (script: string): void => void (firstScript = s
 
 /**
  * Starts a module worker under the page's policy. `script`: what an import with `?worker&url` gives. Only a page can call
- * this: src/machine/v86/writers.ts says why.
+ * this: src/machine/emulator/writers.ts says why.
  */
 export function startWorker(script: string, name: string): Worker {
     if (!inheritsOnly(globalThis as unknown as Page)) return new Worker(script, { type: "module", name });

@@ -13,7 +13,7 @@ import {
     lessonPath,
     type MachineNeeds,
 } from "../../course/format/lesson-address";
-import { createBrowserMachine } from "../../machine/emulator/browser";
+import { createBrowserMachine } from "../../machine/emulator/browser-machine";
 import { isLinkAddress, isStudioAddress, parseAddress } from "../ui/routes/address";
 import { preparedPath, type StartFrom } from "../../machine/machine";
 import { isFramed } from "./startup/framed";
@@ -35,7 +35,7 @@ const createMachine = ({ memory, prepared }: MachineNeeds, boot?: StartFrom) =>
         prepared: prepared && preparedPath(prepared),
     });
 /** Not part of the first script: most visits need it later. */
-const openPoints = async () => (await import("../../machine/emulator/browser-checkpoints")).openPoints();
+const openPoints = async () => (await import("../../machine/emulator/checkpoints/browser-checkpoints")).openPoints();
 /** Revalidated: a static host may not say how long a lesson can be cached, and browsers then guess. */
 const fetchFile = (path: string) => fetch(siteUrl(path), { cache: "no-cache" });
 

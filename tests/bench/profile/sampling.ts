@@ -5,7 +5,7 @@ import { join } from "node:path";
 import * as v from "valibot";
 import { buildGo } from "../../../src/image/builder/stage-runner/go";
 import type { Agent } from "../../../src/machine/agent/agent";
-import { SLICE_INSTRUCTIONS } from "../../../src/machine/v86/pc/x86-64-processor";
+import { SLICE_INSTRUCTIONS } from "../../../src/machine/emulator/pc/x86-64-processor";
 import { decodeText, readAll } from "../../../src/shared/bytes/bytes";
 import { DrydockError } from "../../../src/shared/errors";
 

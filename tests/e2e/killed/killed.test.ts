@@ -1,6 +1,6 @@
 /**
  * The browser killed at random moments while it keeps machines, with its real private files. `DRYDOCK_KILLS=200` kills it
- * that often. What a power cut adds to this is in tests/unit/machine/v86/checkpoints/power-cut.test.ts.
+ * that often. What a power cut adds to this is in tests/unit/machine/emulator/checkpoints/power-cut.test.ts.
  */
 // @module-tag slow
 import { spawn } from "node:child_process";

@@ -1,10 +1,10 @@
 /** Keeps one point after the other, and reports each. First it reports what an earlier page has left, and whether it is whole. */
-import { browserKeeping } from "../../../src/machine/v86/worker/checkpoint-storage";
-import { openPoints } from "../../../src/machine/v86/checkpoints/browser-checkpoints";
-import type { PackUse } from "../../../src/machine/v86/checkpoints/draft";
-import { KIND, sourceOf } from "../../../src/machine/v86/checkpoints/source";
-import type { StartWriter } from "../../../src/machine/v86/worker/writer-link";
-import { Writers } from "../../../src/machine/v86/writers";
+import { browserKeeping } from "../../../src/machine/emulator/worker/checkpoint-storage";
+import { openPoints } from "../../../src/machine/emulator/checkpoints/browser-checkpoints";
+import type { PackUse } from "../../../src/machine/emulator/checkpoints/draft";
+import { KIND, sourceOf } from "../../../src/machine/emulator/checkpoints/source";
+import type { StartWriter } from "../../../src/machine/emulator/worker/writer-link";
+import { Writers } from "../../../src/machine/emulator/writers";
 
 const PAGES = 300;
 const PAGE_BYTES = 4096;

@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { until } from "../../../src/shared/async/abort";
-import { PointStore } from "../../../src/machine/v86/checkpoints/checkpoint-store";
+import { PointStore } from "../../../src/machine/emulator/checkpoints/checkpoint-store";
 import type { PointLabel } from "../../../src/machine/checkpoints";
-import { FolderFiles } from "../../../src/machine/v86/node/folder-files";
+import { FolderFiles } from "../../../src/machine/emulator/node/folder-files";
 import { startMachine, type StartedVm, type StartOptions } from "../machine";
 
 const folder = await mkdtemp(join(tmpdir(), "drydock-points-"));

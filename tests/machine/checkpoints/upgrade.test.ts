@@ -7,11 +7,11 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { currentImage } from "../../../src/image/store/current-image";
 import { baseIdOf, basePath } from "../../../src/machine/image/base";
-import { writeRecord } from "../../../src/machine/v86/checkpoints/checkpoint-record";
-import { PointStore } from "../../../src/machine/v86/checkpoints/checkpoint-store";
+import { writeRecord } from "../../../src/machine/emulator/checkpoints/checkpoint-record";
+import { PointStore } from "../../../src/machine/emulator/checkpoints/checkpoint-store";
 import type { MachineOptions, MachineState } from "../../../src/machine/machine";
-import { FolderFiles } from "../../../src/machine/v86/node/folder-files";
-import { createNodeMachine } from "../../../src/machine/v86/node/node-machine";
+import { FolderFiles } from "../../../src/machine/emulator/node/folder-files";
+import { createNodeMachine } from "../../../src/machine/emulator/node/node-machine";
 import { imageVariants, otherDisk, otherSnapshot } from "../image-variants";
 import { startMachine } from "../machine";
 

@@ -13,7 +13,7 @@ import { parseCourse } from "../../../src/course/format/parse/parse";
 import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { course, kinds } from "../course/format/fixture";
 import { writeIn } from "../web/offline/tiny-image";
-import { manifest } from "../machine/v86/fake-manifest";
+import { manifest } from "../machine/emulator/fake-manifest";
 
 let folder: string;
 beforeEach(async () => {

@@ -4,8 +4,8 @@
  * saved.json also has the hash of each guest as it was saved. Never write them again with later code.
  */
 import { decodeText, fromBase64, type Bytes } from "../../../src/shared/bytes/bytes";
-import { MemoryPointFiles } from "../machine/v86/checkpoints/memory-files";
-import { PointStore } from "../../../src/machine/v86/checkpoints/checkpoint-store";
+import { MemoryPointFiles } from "../machine/emulator/checkpoints/memory-files";
+import { PointStore } from "../../../src/machine/emulator/checkpoints/checkpoint-store";
 
 const FOLDER = "./checkpoints-318b8ed/";
 

@@ -2,14 +2,14 @@
 import { describe, expect, test, vi } from "vitest";
 import { decodeText } from "../../../src/shared/bytes/bytes";
 import { baseIdOf } from "../../../src/machine/image/base";
-import { MemoryPointFiles } from "../machine/v86/checkpoints/memory-files";
-import { PointStore } from "../../../src/machine/v86/checkpoints/checkpoint-store";
-import { unseal } from "../../../src/machine/v86/checkpoints/sealed";
-import { refuseLaterBuild, refuseOtherDisk } from "../../../src/machine/v86/checkpoints/version-1-base";
-import { loadPrepared, preparedFor } from "../../../src/machine/v86/worker/prebuilt-checkpoint";
-import { BASE, randomNumbers } from "../machine/v86/fake-image";
-import { manifest } from "../machine/v86/fake-manifest";
-import { FakeGuest } from "../machine/v86/checkpoints/fake-guest";
+import { MemoryPointFiles } from "../machine/emulator/checkpoints/memory-files";
+import { PointStore } from "../../../src/machine/emulator/checkpoints/checkpoint-store";
+import { unseal } from "../../../src/machine/emulator/checkpoints/sealed";
+import { refuseLaterBuild, refuseOtherDisk } from "../../../src/machine/emulator/legacy/version-1-base";
+import { loadPrepared, preparedFor } from "../../../src/machine/emulator/worker/prebuilt-checkpoint";
+import { BASE, randomNumbers } from "../machine/emulator/fake-image";
+import { manifest } from "../machine/emulator/fake-manifest";
+import { FakeGuest } from "../machine/emulator/checkpoints/fake-guest";
 import { fixture, saved, stored } from "./checkpoints-fixture";
 
 const { step, latest } = saved;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test, vi } from "vitest";
 import { TABLE_AREA } from "../../../src/machine/cpu/layout";
-import { X86_64Processor } from "../../../src/machine/v86/pc/x86-64-processor";
+import { X86_64Processor } from "../../../src/machine/emulator/pc/x86-64-processor";
 import { AT, barePc } from "./bare-pc";
 import { fixture, releasesWith } from "./releases";
 

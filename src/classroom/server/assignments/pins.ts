@@ -10,7 +10,7 @@ import { examsOf } from "../exams/exam-list";
 import { requestRuns } from "../projects/data/runs";
 import { carriedDecisions } from "./carried-decisions";
 import { lessonTarget, markingOf, nextOutline, outlineOf, type CourseOutline } from "./course-outline";
-import { migrateOutline } from "./migrated-outline";
+import { migrateOutline } from "../legacy/migrated-outline";
 import { linkedTargets } from "./picked-targets";
 
 /** The students who have work or an override in a lesson. */

@@ -2,7 +2,7 @@
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { createNodeMachine } from "../../../machine/emulator/node/start";
+import { createNodeMachine } from "../../../machine/emulator/node/node-machine";
 import { until } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
 import type { LayeredDisk } from "../formats/chunks";

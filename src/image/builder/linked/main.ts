@@ -6,7 +6,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { AHEAD_OF_TIME, link } from "../../../machine/cpu/linking/link";
-import { createNodeMachine } from "../../../machine/emulator/node/start";
+import { createNodeMachine } from "../../../machine/emulator/node/node-machine";
 import { openGuest } from "../../../machine/guest/guest";
 import { createInternet } from "../../../sandbox/internet/router";
 import { createFileBundle } from "../../store/file-bundle";

@@ -7,7 +7,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { openShell } from "../../../machine/agent/shell";
-import { createWatchedMachine } from "../../../machine/emulator/node/watch";
+import { createWatchedMachine } from "../../../machine/emulator/node/watched-machine";
 import { openGuest } from "../../../machine/guest/guest";
 import { chunkPath } from "../../../machine/image/chunk-table";
 import { parseManifest } from "../../../machine/image/manifest";

@@ -1,18 +1,18 @@
 /** Checkpoints as files, for the build and for sites. */
 import { readFile } from "node:fs/promises";
 import { concatBytes, type Bytes } from "../../../shared/bytes/bytes";
-import { PAGE_BYTES } from "../../v86/image/saved-state";
-import { DISK_ENTRY } from "../../v86/checkpoints/draft";
-import { exportFiles, importFiles } from "../../v86/checkpoints/exported";
-import { STATE } from "../../v86/checkpoints/open-checkpoint";
-import { packPages, ZSTD_PART_PAGES } from "../../v86/checkpoints/page-pack";
-import { PACK } from "../../v86/checkpoints/checkpoint-scan";
-import { PointStore } from "../../v86/checkpoints/checkpoint-store";
-import { seal } from "../../v86/checkpoints/sealed";
-import { KIND, kindOf, numberOf } from "../../v86/checkpoints/source";
-import { readState } from "../../v86/checkpoints/state-file";
-import { readPack } from "../../v86/checkpoints/stored-pages";
-import { FolderFiles } from "../../v86/node/folder-files";
+import { PAGE_BYTES } from "../saved-state";
+import { DISK_ENTRY } from "../checkpoints/draft";
+import { exportFiles, importFiles } from "../checkpoints/exported";
+import { STATE } from "../checkpoints/open-checkpoint";
+import { packPages, ZSTD_PART_PAGES } from "../checkpoints/page-pack";
+import { PACK } from "../checkpoints/checkpoint-scan";
+import { PointStore } from "../checkpoints/checkpoint-store";
+import { seal } from "../checkpoints/sealed";
+import { KIND, kindOf, numberOf } from "../checkpoints/source";
+import { readState } from "../checkpoints/state-file";
+import { readPack } from "../checkpoints/stored-pages";
+import { FolderFiles } from "./folder-files";
 
 /** `folder`: the machine's `pointsFolder`. */
 export const exportCheckpoint = (folder: string, id: string): Promise<Blob> =>

@@ -3,11 +3,11 @@ import { pathToFileURL } from "node:url";
 import { ChunkTable, HASH_BYTES } from "../../image/chunk-table";
 import { findBase } from "../../image/find-base";
 import { ImageLoader } from "../../image/loader";
-import { PointStore } from "../../v86/checkpoints/checkpoint-store";
-import { separateDisk, type SeparatedFiles } from "../../v86/checkpoints/separate-disk";
-import { ChunkStore } from "../../v86/disk/chunk-store";
-import { fetchFile } from "../../v86/node/file-fetch";
-import { FolderFiles } from "../../v86/node/folder-files";
+import { PointStore } from "../checkpoints/checkpoint-store";
+import { separateDisk, type SeparatedFiles } from "../checkpoints/separate-disk";
+import { ChunkStore } from "../disk/chunk-store";
+import { fetchFile } from "./file-fetch";
+import { FolderFiles } from "./folder-files";
 
 /** `folder`: the machine's `pointsFolder`. `image`: the folder of the image that it ran. */
 export async function separateDiskOf(folder: string, id: string, image: string, files: SeparatedFiles): Promise<Blob> {

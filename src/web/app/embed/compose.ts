@@ -4,7 +4,7 @@ import { checkpointOwner } from "../../../course/format/cluster-setup/checkpoint
 import type { Lesson } from "../../../course/format/lesson";
 import { picturePath, usesFrozenOf } from "../../../course/format/lesson-address";
 import { RunningCommands } from "../../../course/runner/running-commands";
-import { createBrowserMachine } from "../../../machine/emulator/browser";
+import { createBrowserMachine } from "../../../machine/emulator/browser-machine";
 import { preparedPath, type Machine } from "../../../machine/machine";
 import { withDefaultIndexes } from "../../../sandbox/internet/default-indexes/with-default-indexes";
 import { frozenCourses } from "../../../sandbox/internet/frozen/courses";

@@ -6,13 +6,13 @@ import { screen, waitFor } from "@testing-library/svelte";
 import { openDB } from "idb";
 import { unmount } from "svelte";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { FakePoints } from "../../../unit/machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../unit/machine/emulator/fake-checkpoints";
 import { checkKinds } from "../../../../src/course/checks/registry";
 import { packCourse } from "../../../../src/course/format/packaging/pack-course";
 import { readIndex } from "../../../../src/course/format/packaging/packed-course";
 import { openIndexedDb } from "../../../../src/shared/storage/indexed-db";
 import type { StoredProgress } from "../../../../src/shared/storage/stores";
-import { remoteMachine } from "../../../unit/machine/v86/fake-worker";
+import { remoteMachine } from "../../../unit/machine/emulator/fake-worker";
 
 vi.mock("../../../../src/web/ui/editor/monaco-base", () => ({})); // the editor is tested in Chromium
 vi.mock("../../../../src/web/ui/editor/surface", () => ({ Surface: undefined, loadGrammars: async () => undefined }));

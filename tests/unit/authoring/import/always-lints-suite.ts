@@ -1,7 +1,7 @@
 /** Sources put together at random from what authors write, well-formed or not. Each must give a lesson that lints. */
 import { expect, test } from "vitest";
 import type { Format } from "../../../../src/authoring/import/import-course";
-import { randomNumbers } from "../../machine/v86/fake-image";
+import { randomNumbers } from "../../machine/emulator/fake-image";
 import { importFiles } from "./imported";
 
 const pieces = [

@@ -5,7 +5,7 @@ import type { ClassClient } from "../../../../src/classroom/api/client";
 import { gradeClass, totalOf } from "../../../../src/classroom/grades/grades";
 import { readSubmissions } from "../../../../src/classroom/grades/submissions/submissions";
 import { CLAIM } from "../../../../src/classroom/lti/names";
-import { releasedLessons } from "../../../../src/classroom/server/assignments/released-course";
+import { releasedLessons } from "../../../../src/classroom/server/legacy/released-course";
 import { targetsOf } from "../../../../src/classroom/server/lti/targets";
 import { markOf } from "../../../../src/classroom/server/marks";
 import type { Verifier } from "../../../../src/classroom/server/verification/queue";

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { startServer, type RunningServer } from "../../../../src/hosting/server/server";
 import { findVmFile } from "../../../../src/hosting/server/vm-files";
 import { baseIdOf } from "../../../../src/machine/image/base";
-import { baseWith, manifest } from "../../machine/v86/fake-manifest";
+import { baseWith, manifest } from "../../machine/emulator/fake-manifest";
 
 const folder = mkdtempSync(join(tmpdir(), "drydock-vm-files-"));
 const plain = manifest();

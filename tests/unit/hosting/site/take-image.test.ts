@@ -35,7 +35,7 @@ import { takeImage } from "../../../../src/hosting/site/image-use/take-image";
 import type { ImageFile, ImageManifest } from "../../../../src/machine/image/image";
 import { PATCHED_EMULATOR } from "../../../../src/machine/image/known-emulator";
 import { reuseOwnCourse } from "../../authoring/cached-course";
-import { manifest as anyManifest } from "../../machine/v86/fake-manifest";
+import { manifest as anyManifest } from "../../machine/emulator/fake-manifest";
 
 reuseOwnCourse();
 

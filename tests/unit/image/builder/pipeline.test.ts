@@ -28,7 +28,7 @@ import type { Lesson } from "../../../../src/course/format/lesson";
 import { clusterPlaygrounds, playground } from "../../../../src/course/format/playground/playground";
 import { baseIdOf } from "../../../../src/machine/image/base";
 import { parseManifest } from "../../../../src/machine/image/manifest";
-import { manifest } from "../../machine/v86/fake-manifest";
+import { manifest } from "../../machine/emulator/fake-manifest";
 import { writeIn } from "../../web/offline/tiny-image";
 
 let cache: string;

@@ -3,8 +3,8 @@ import { baseIdOf, basePath } from "../../../../src/machine/image/base";
 import { findBase } from "../../../../src/machine/image/find-base";
 import type { ImageManifest } from "../../../../src/machine/image/image";
 import { ImageLoader, type FetchFile } from "../../../../src/machine/image/loader";
-import { BASE } from "../v86/fake-image";
-import { manifest } from "../v86/fake-manifest";
+import { BASE } from "../emulator/fake-image";
+import { manifest } from "../emulator/fake-manifest";
 
 function built(id: string, digit: string): ImageManifest {
     const made = { ...manifest(), id };

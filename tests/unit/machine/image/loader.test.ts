@@ -6,8 +6,8 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test, vi, type Mock } from "vitest";
 import type { ImageFile } from "../../../../src/machine/image/image";
 import { ImageLoader, type FetchFile } from "../../../../src/machine/image/loader";
-import { fetchFile } from "../../../../src/machine/v86/node/file-fetch";
-import { manifest } from "../v86/fake-manifest";
+import { fetchFile } from "../../../../src/machine/emulator/node/file-fetch";
+import { manifest } from "../emulator/fake-manifest";
 
 const BASE = "http://image.test/vm/";
 const content = new Uint8Array(300_000).map((_, at) => at * 7);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parseManifest } from "../../../../src/machine/image/manifest";
-import { manifest } from "../v86/fake-manifest";
+import { manifest } from "../emulator/fake-manifest";
 
 const without = (path: string) => {
     const copy = structuredClone(manifest()) as unknown as Record<string, unknown>;

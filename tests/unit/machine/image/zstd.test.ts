@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { randomNumbers } from "../v86/fake-image";
-import { zstdCompressSync } from "../v86/zstd-frame";
+import { randomNumbers } from "../emulator/fake-image";
+import { zstdCompressSync } from "../emulator/zstd-frame";
 
 test("a large frame comes out whole, once; small ones can be decoded before and after", async () => {
     vi.resetModules(); // the module remembers that it has opened a large frame

@@ -6,7 +6,7 @@ import { chunkPath } from "../../../../src/machine/image/chunk-table";
 import { baseIdOf, basePath } from "../../../../src/machine/image/base";
 import { clusterBase } from "../../../../src/machine/image/cluster-base";
 import type { ImageFile, ImageManifest } from "../../../../src/machine/image/image";
-import { manifest as template } from "../../machine/v86/fake-manifest";
+import { manifest as template } from "../../machine/emulator/fake-manifest";
 
 const sha256 = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 

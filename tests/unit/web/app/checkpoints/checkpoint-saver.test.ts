@@ -18,7 +18,7 @@ import type { KeptPoint, PointLabel } from "../../../../../src/machine/checkpoin
 import type { Machine } from "../../../../../src/machine/machine";
 import { createWorkspace } from "../../../../../src/course/workspace/create-workspace";
 import { makeLesson, makeStep, passes } from "../../ui/fakes";
-import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../machine/emulator/fake-checkpoints";
 
 const lesson = makeLesson([makeStep("write"), makeStep("build"), makeStep("run")], { "app.py": "first" });
 const full = new DrydockError("point.no-room", "There is no room.", "Remove something.");

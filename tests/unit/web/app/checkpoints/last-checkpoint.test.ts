@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { choosePoint, lastPoint, writeNote } from "../../../../../src/web/app/checkpoints/last-checkpoint";
-import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../machine/emulator/fake-checkpoints";
 
 const kept = new Map<string, string>();
 beforeEach(() => {

@@ -6,7 +6,7 @@ import {
     writePageMemory,
     type PageMemory,
 } from "../../../../../src/web/app/checkpoints/page-memory";
-import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../machine/emulator/fake-checkpoints";
 
 const memory: PageMemory = {
     key: "me",

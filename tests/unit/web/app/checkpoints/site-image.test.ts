@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { goneBases } from "../../../../../src/web/app/checkpoints/site-image";
-import { manifest } from "../../../machine/v86/fake-manifest";
+import { manifest } from "../../../machine/emulator/fake-manifest";
 
 const BASE = "http://image.test/vm/";
 

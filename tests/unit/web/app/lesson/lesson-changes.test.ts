@@ -14,7 +14,7 @@ import type { Lesson } from "../../../../../src/course/format/lesson";
 import type { MachineNeeds } from "../../../../../src/course/format/lesson-address";
 import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
 import type { Outcome } from "../../../../../src/course/practice/history";
-import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../machine/emulator/fake-checkpoints";
 import { makeLesson, makeStep } from "../../ui/fakes";
 import { FakeGuestFiles } from "../../../course/workspace/fake-guest-files";
 

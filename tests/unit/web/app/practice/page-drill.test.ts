@@ -14,7 +14,7 @@ import { createWorkspace } from "../../../../../src/course/workspace/create-work
 import { openStorage } from "../../../../../src/shared/storage/open";
 import { readNote, writeNote } from "../../../../../src/web/app/checkpoints/last-checkpoint";
 import { PageDrill } from "../../../../../src/web/app/practice/page-drill";
-import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../machine/emulator/fake-checkpoints";
 import { makeLesson, makeStep, passes } from "../../ui/fakes";
 
 let points: FakePoints;

@@ -27,7 +27,7 @@ import type { Asked } from "../../../../../src/web/ui/common/question.svelte";
 import { parseAddress } from "../../../../../src/web/ui/routes/address";
 import type { SandboxState, Stall } from "../../../../../src/web/ui/sandbox";
 import { FakeGuestFiles } from "../../../course/workspace/fake-guest-files";
-import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../machine/emulator/fake-checkpoints";
 
 export class FakeVm {
     readonly files = new FakeGuestFiles();

@@ -16,7 +16,7 @@ import type { SandboxState } from "../../../../../src/web/ui/sandbox";
 import { reportUnknownInstructions } from "../../../../../src/web/ui/status/troubles";
 import { createWorkspace } from "../../../../../src/course/workspace/create-workspace";
 import { FakeNetwork, FakePreview, FakeShell, makeLesson, makeStep } from "../../ui/fakes";
-import { remoteMachine } from "../../../machine/v86/fake-worker";
+import { remoteMachine } from "../../../machine/emulator/fake-worker";
 import { FakeGuestFiles } from "../../../course/workspace/fake-guest-files";
 
 class EventfulShell extends FakeShell {

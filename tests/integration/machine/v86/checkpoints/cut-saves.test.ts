@@ -1,9 +1,0 @@
-// @module-tag slow
-import { test } from "vitest";
-import { cutSaves } from "../../../../unit/machine/v86/checkpoints/cut-saves";
-
-test(
-    "200 ends in the middle of saves: nothing is damaged, and only the unfinished save is lost",
-    () => cutSaves(200),
-    120_000,
-);
