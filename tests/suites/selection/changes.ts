@@ -4,6 +4,7 @@ import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { Dependencies, isSource } from "./dependencies";
 import type { LessonEntry } from "./project";
 import { hasGuest, inBrowser, type TestFile } from "./test-files";
+import { recipeFiles } from "../recipe-files";
 
 const CONFIGURATION =
     /^(package(-lock)?\.json|vite\.config\.ts|tests\/(suites\/(projects|unit-groups)|unit\/web\/ui\/(set-up|equal-bytes))\.ts|tests\/tools\/style\/.*|eslint\.config\.js|\.prettier\w+(\.json)?)$|tsconfig[\w.]*\.json$/;
@@ -94,7 +95,7 @@ export class Changes {
         return this.within(
             ...images.flatMap(({ folder }) => [
                 `vm-images/hub/${folder}`,
-                `src/image/builder/recipes/${folder}.ts`,
+                ...recipeFiles(folder),
                 `src/image/builder/dpkg/effects/${folder}.ts`,
             ]),
         );

@@ -177,7 +177,7 @@ describe("--changed", () => {
         [LONG!, [LONG]],
         ["vm-images/rootfs/etc/profile", [CHECKS, PAGE]],
         ["vm-images/hub/php/bin/docker-php-entrypoint", [CHECKS, PHP, PAGE]],
-        ["src/image/builder/recipes/php.ts", [CHECKS, PHP, PAGE]],
+        ["src/image/builder/recipes/languages/php.ts", [CHECKS, PHP, PAGE]],
         ["lessons/a/pods/lesson.yaml", ["a/pods in the VM"]],
         [KIND, [CHECKS, "a/plain"]],
     ])("%s runs %j with a guest", (path, expected) => {

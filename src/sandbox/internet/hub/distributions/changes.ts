@@ -1,6 +1,6 @@
 /**
  * What a stand-in changes so that it has and lacks the commands of the image that was asked for. Ours are all Debian 13.
- * The programs that it links to are in the base (src/image/builder/recipes/debian.ts) or in the layer of alpine-like.
+ * The programs that it links to are in the base (src/image/builder/recipes/bases/debian.ts) or in the layer of alpine-like.
  */
 import { alpineAccounts, ubuntuAccounts } from "./accounts";
 import { distributionOf, type Distribution } from "./distribution";

@@ -25,11 +25,10 @@ import type { Tree } from "../../../../../src/image/builder/tree/tree";
 import { root } from "../../../../../src/shared/node/project";
 import { inChroot, INSTALL, mmdebstrap, purge } from "./debian-tools";
 import { differences } from "./differences";
+import { recipeFiles } from "../../../../suites/recipe-files";
 
 vi.setConfig({ testTimeout: 1200_000, hookTimeout: 1200_000 });
 
-const BUILDER = join(root, "src/image/builder");
-const OPTIONS = "/etc/dpkg/dpkg.cfg.d/sandbox";
 const KEYRING = "/usr/share/keyrings/debian.lab.asc";
 
 /** What remains of the packages that an image leaves out when apt installs and purges them. */
@@ -50,13 +49,11 @@ const epoch = Number(epochOf(lock));
 const debian = openDebian({ lock, log: join(folder, "log") });
 const readDebs = (files: readonly string[]): Promise<Deb[]> => Promise.all(files.map(file => readDeb(file)));
 
+const recipeOf = (name: string): string => join(root, recipeFiles(name.replace(/-fpm$/, ""))[0]!);
+
 /** The images whose recipe installs packages. The others only take files out of theirs. */
 const installing = Object.keys(lock.debian.images).filter(
-    name =>
-        name in recipes &&
-        /\binstall(Packages|Without)\(/.test(
-            readFileSync(join(BUILDER, `recipes/${name.replace(/-fpm$/, "")}.ts`), "utf8"),
-        ),
+    name => name in recipes && /\binstall(Packages|Without)\(/.test(readFileSync(recipeOf(name), "utf8")),
 );
 
 async function allEffects(): Promise<Effects> {
@@ -111,7 +108,7 @@ describe.runIf(process.getuid?.() === 0 && process.arch === "x64")("as root", ()
     });
 
     test.each(installing)("the packages of %s are installed as apt installs them", async name => {
-        const { LEFT_OUT = [] } = (await import(join(BUILDER, `recipes/${name.replace(/-fpm$/, "")}.ts`))) as {
+        const { LEFT_OUT = [] } = (await import(recipeOf(name))) as {
             LEFT_OUT?: string[];
         };
         const files = await debian.files(lock.debian.images[name]!);
