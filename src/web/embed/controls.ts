@@ -1,7 +1,7 @@
 /** What the element and the Run buttons are made of. They live in shadow roots, out of reach of the page's styles. */
 import { PROBE_STYLE } from "./host-theme";
 
-/** The colours are those of src/web/ui/theme.css. */
+/** The colours are those of src/web/ui/theme/tokens.css. */
 const COMMON_STYLE = `${PROBE_STYLE}
 [hidden]{display:none!important}
 [data-theme=light]{color-scheme:light;--paper:#fff;--chrome:#f6f7f9;--line:#c4c9d3;--ink:#1a1e26;--accent:#2850d8;--on-accent:#fff}

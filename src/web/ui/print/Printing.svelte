@@ -4,7 +4,7 @@
     import { preloadFigures } from "../figures/figures";
     import PrintedLesson from "./PrintedLesson.svelte";
 
-    /** Puts the lesson on the page while the browser prints; theme.css hides everything else meanwhile. */
+    /** Puts the lesson on the page while the browser prints; theme/print.css hides everything else meanwhile. */
     const workbench = getWorkbench();
     let printing = $state(false);
     $effect(() => {
