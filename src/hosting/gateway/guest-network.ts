@@ -36,7 +36,6 @@ export class GuestNetwork {
     /** Sends everything now, and then what changes. */
     follow(send: (update: NetworkUpdate) => void): Stop {
         const { traffic } = this;
-        let hasSent = false;
         let sent = new Set<Exchange>();
         const sendExchanges = (): void => {
             send({ kind: "exchanges", exchanges: traffic.state.map(one => (sent.has(one) ? one.id : one)) });
@@ -46,11 +45,7 @@ export class GuestNetwork {
         sendExchanges();
         sendMissed();
         const { list } = this.connections;
-        const sendConnections = (): void => {
-            // a page of an earlier release does not know this update
-            if (list.state.length > 0 || hasSent) send({ kind: "connections", connections: list.state });
-            hasSent = list.state.length > 0;
-        };
+        const sendConnections = (): void => send({ kind: "connections", connections: list.state });
         sendConnections();
         const stops = [
             traffic.subscribe(sendExchanges),
