@@ -27,9 +27,15 @@
     const { board, connection, dialog } = $derived(view);
     const narrow = new MediaQuery("(max-width: 899px)");
     const hands = $derived(view.shown?.students.filter(({ hand }) => hand).length ?? 0);
+    const hasRegrades = $derived(
+        view.shown?.results.some(({ steps }) => Object.values(steps).some(step => step.disputed)),
+    );
     const tabs = $derived([
         ["grid", "Students"],
-        ["side", `Hands (${hands}), ${view.hasTeamsToConfirm ? "teams to confirm" : "reports, failures"}`],
+        [
+            "side",
+            `Hands (${hands}), ${view.hasTeamsToConfirm ? "teams to confirm" : hasRegrades ? "regrade requests" : "reports, failures"}`,
+        ],
     ] as const);
     let shown = $state<"grid" | "side">("grid");
     const student = $derived(dialog && "student" in dialog ? view.students.get(dialog.student) : undefined);

@@ -34,6 +34,7 @@
         <span class="count"
             >{t("Step {number} of {count}", { number: view.currentIndex + 1, count: steps.length })}</span
         >
+        <span class="fraction">{view.currentIndex + 1}/{steps.length}</span>
         <span class="segments" aria-hidden="true">
             {#each steps as step (step.id)}
                 <span class={markOf(view.step(step.id))} class:current={view.current?.id === step.id}></span>
@@ -145,6 +146,18 @@
         :global(.menu-trigger.steps-trigger) {
             gap: 3px;
             padding: 0 4px;
+        }
+    }
+    .fraction {
+        display: none;
+    }
+    /* the lesson's title needs the room */
+    @media (max-width: 479px) {
+        .count {
+            display: none;
+        }
+        .fraction {
+            display: inline;
         }
     }
 </style>

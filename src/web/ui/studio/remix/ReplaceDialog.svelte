@@ -58,7 +58,8 @@
                 <textarea class="form-input" rows="16" required spellcheck={isText} data-first bind:value={text}
                 ></textarea>
             </label>
-            {#if isText}<section aria-label="Preview" onclickcapture={holdBack}>
+            <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+            {#if isText}<section aria-label="Preview" tabindex="0" onclickcapture={holdBack}>
                     {#each text.split(/^\{passed\}$/m) as markdown, index (index)}
                         {#if index > 0}<p class="form-note">Once the step has passed:</p>{/if}
                         <Prose {markdown} />
@@ -93,5 +94,7 @@
         display: grid;
         grid-template-columns: minmax(0, 1fr);
         gap: 12px;
+        max-height: 55vh;
+        overflow-y: auto;
     }
 </style>
