@@ -29,6 +29,8 @@ import { recipeFiles } from "../../../../suites/recipe-files";
 
 vi.setConfig({ testTimeout: 1200_000, hookTimeout: 1200_000 });
 
+const BUILDER = join(root, "src/image/builder");
+const OPTIONS = "/etc/dpkg/dpkg.cfg.d/sandbox";
 const KEYRING = "/usr/share/keyrings/debian.lab.asc";
 
 /** What remains of the packages that an image leaves out when apt installs and purges them. */
