@@ -22,6 +22,9 @@ const MOST = 30;
 /** Whoever types a whole title wants that page, even if a longer text has its words more often. */
 const EXACT_TITLE = 10;
 
+/** Whoever types the start of a command wants a step that runs it. */
+const COMMAND = 5;
+
 const isSame = (title: string, query: string): boolean => title.toLowerCase() === query.trim().toLowerCase();
 
 const SYNONYMS = [
@@ -54,10 +57,16 @@ export function createFind(texts: readonly SearchText[]): Find {
         const readings = vocabulary.read(query);
         // a sentence can do without a word that the course lacks, but one of two keywords is the subject
         if (wordsOf(query).length <= 2 && readings.some(({ size }) => size === 0)) return [];
+        const isTyped = (line: string): boolean => {
+            const stems = wordsOf(line).map(word => vocabulary.stemOf(word));
+            return readings.length > 1 && readings.every((one, at) => one.has(stems[at] ?? ""));
+        };
+        const boostOf = ({ title, commands }: SearchText): number =>
+            isSame(title, query) ? EXACT_TITLE : commands.split("\n").some(isTyped) ? COMMAND : 1;
         const ranked = ranking
             .rank(readings)
             .filter(({ score }) => score >= LEAST_SCORE)
-            .map(one => ({ ...one, score: one.score * (isSame(texts[one.id]!.title, query) ? EXACT_TITLE : 1) }))
+            .map(one => ({ ...one, score: one.score * boostOf(texts[one.id]!) }))
             .sort((one, other) => other.score - one.score);
         // each lesson's best text first, so that one lesson does not fill the list
         const firsts = new Set(new Map(ranked.toReversed().map(one => [texts[one.id]!.lesson, one])).values());
