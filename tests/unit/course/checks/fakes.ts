@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { FileEntry } from "../../../../src/machine/agent/agent";
 import { encodeText } from "../../../../src/shared/bytes/bytes";
 import { DrydockError } from "../../../../src/shared/errors";
-import type { CheckResult, CommandRecord } from "../../../../src/course/checks/check";
+import type { CheckResult, CommandRecord, SuiteReport } from "../../../../src/course/checks/check";
 import { checkKinds } from "../../../../src/course/checks/registry";
 import { runChecks, type CheckSources } from "../../../../src/course/checks/runner/run";
 import { sameImage } from "../../../../src/shared/domain/image-reference";
@@ -60,6 +60,7 @@ export interface World {
     http?: (request: Request, port: number) => Response | Promise<Response>;
     exec?: (argv: string[]) => { stdout?: string; stderr?: string; code?: number };
     engine?: "down";
+    suiteReport?: SuiteReport;
 }
 
 export const port = (hostPort: number | undefined, containerPort: number): ContainerDetails["ports"][number] => ({
@@ -253,6 +254,7 @@ export function sourcesOf(world: World): CheckSources {
         missedImages: (world.missed ?? []).map(([asked, words, at]) => ({ asked, words, standIn: undefined, at })),
         events: (world.events ?? []).map(event => ({ id: "", attributes: {}, time: 0, ...event })),
         answers: new Map(Object.entries(world.answers ?? {})),
+        suiteReport: world.suiteReport,
     };
 }
 

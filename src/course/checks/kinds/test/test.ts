@@ -67,12 +67,12 @@ function judge({ name, count }: TestSpec, report: SuiteReport): CheckResult {
     );
     const expected = msg("a test that passes");
     const failed = matching.find(({ outcome }) => outcome === "failed");
+    const reason = failed?.message.split("\n")[0]!.replace(/\.$/, "");
     if (failed)
         return fail("test.failed", {
-            message: msg("The test {name} failed: {reason}", {
-                name: failed.name,
-                reason: failed.message.split("\n")[0]!,
-            }),
+            message: reason
+                ? msg("The test {name} failed: {reason}.", { name: failed.name, reason })
+                : msg("The test {name} failed.", { name: failed.name }),
             expected,
             found: msg("a test that fails"),
             excerpt: lastLines(failed.details, 30),

@@ -387,7 +387,14 @@ const ls = { in: "web", argv: ["ls", "/tmp/here"] };
 const ignoring = { path: ".dockerignore", ignores: "debug.log", keeps: "index.html" };
 const backup = { name: "a backup of the database", run: "test -s dump.sql" };
 
+const reported = (outcome: "failed" | "skipped") => ({
+    suiteReport: { tests: [{ name: "test_health", groups: [], outcome, message: "assert 500 == 200", details: "" }] },
+});
+
 const programs: SentenceCase[] = [
+    ["test.failed", "test", { name: "test_health" }, reported("failed")],
+    ["test.skipped", "test", { name: "test_health" }, reported("skipped")],
+    ["test.missing", "test", { name: "test_count" }, reported("failed")],
     ["exec.no-container", "exec", ls, {}],
     ["exec.not-running", "exec", ls, ended()],
     ["exec.not-found", "exec", ls, { ...web(), exec: () => ({ code: 127 }) }],
