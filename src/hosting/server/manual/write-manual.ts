@@ -48,7 +48,7 @@ export function manualFiles(): Map<string, string | Buffer> {
     const require = createRequire(import.meta.url);
     for (const [name, path] of Object.entries(DOCSIFY))
         files.set(name, readFileSync(require.resolve(`docsify/dist/${path}`)));
-    const entryPoints = [join(root, "src/shared/text/ranking.ts")];
+    const entryPoints = [join(import.meta.dirname, "../../../shared/text/ranking.ts")];
     const [ranking] = buildSync({ entryPoints, bundle: true, format: "esm", minify: true, write: false }).outputFiles;
     files.set("ranking.js", ranking!.text);
     return files;
