@@ -21,7 +21,7 @@ const ownMatter = /^sandbox\/preview\//;
 
 /** Programs under Node, not pages. */
 const underNode =
-    /^(?:cli|shared\/node|hosting\/server|image\/(?:builder|store|headless|trace|fingerprint)|authoring(?!\/(?:studio|lint|solver)\/)|machine\/v86\/node)\//;
+    /^(?:cli|shared\/node|hosting\/server|image\/(?:builder|store|headless|trace|fingerprint)|authoring(?!\/(?:studio|lint|solver)\/)|machine\/emulator\/node)\//;
 
 /** Code without its comments, which may name the APIs they explain. */
 const codeOf = (file: string) => readFileSync(file, "utf8").replace(/\/\*[^]*?\*\/|(?<=^|\s)\/\/.*$/gm, "");

@@ -96,7 +96,7 @@ describe("a remix of a course in a folder", () => {
         edit(`${LIMITS}/lesson.md`, "A useful limit lies", "A useful <!-- check this -->limit\nlies");
         expect((await read(folder)).problems).toEqual([]);
         edit(`${LIMITS}/lesson.md`, "200 MB at most", "300 MB at most");
-        expect((await read(folder)).problems).toMatchObject([{ code: "lesson.original-changed", line: 4, note: true }]);
+        expect((await read(folder)).problems).toMatchObject([{ code: "lesson.original-changed", line: 5, note: true }]);
     });
 
     test("replaced checks are read as they are written, and a mistake is reported in remix.yaml", async () => {
@@ -111,7 +111,7 @@ describe("a remix of a course in a folder", () => {
         expect((await read(folder)).blocking).toMatchObject([
             {
                 file: "lessons/remix.yaml",
-                line: 3,
+                line: 4,
                 message: expect.stringMatching(/^In containers\/limits\/checks\.yaml: /),
             },
         ]);

@@ -54,6 +54,8 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". YY. ... .. .", "git-password"],
         [". YY. ... .. .", "own-work", { lesson }, 404],
         [". YY. ... .. .", "submit", { lesson, commit: "", cost: 0 }, 404],
+        [". YY. ... .. .", "spend-late-days", { lesson, days: 0 }, 404],
+        [". YY. ... .. .", "request-regrade", { lesson, step: item.step, request: "Look again" }, 404],
         [". YY. ... .. .", "confirm-teammate", { lesson, teammate: 999 }, 404],
         // a gateway serves all classes, and gets the caller's own owner
         [". Y.Y ... .. .", "sandboxOwner"],
@@ -91,6 +93,7 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". ... Yx. Y. Y", "board/submitted", work, 404],
         [". ... Yx. Y. Y", "board/submitted-file", { ...work, path: "a" }, 404],
         [". ... Yx. Y. Y", "board/mark-item", { ...work, ...item, revision: "", version: 0, mark: null }, 404],
+        [". ... Yx. Y. Y", "board/answer-regrade", { ...work, ...item, answer: "It stands" }, 404],
         // each gets the figures of the students whom they may see
         [". ... YY. Y. Y", "board/practice"],
         [". ... YY. Y. Y", "board/statistics", { lesson }],
