@@ -1,5 +1,6 @@
 <script lang="ts">
     import { DropdownMenu } from "bits-ui";
+    import { MediaQuery } from "svelte/reactivity";
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
     import Download from "@lucide/svelte/icons/download";
     import FileText from "@lucide/svelte/icons/file-text";
@@ -18,23 +19,24 @@
     const steps = $derived(view.lesson.steps);
     const handIns = workbench.startPage?.list.handIns;
     const handIn = handIns && new HandInView(handIns);
+    /** On a phone, the lesson's title needs the room. */
+    const narrow = new MediaQuery("(max-width: 479px)");
+    const position = $derived({ number: view.currentIndex + 1, count: steps.length });
+    const fraction = $derived(`${position.number}/${position.count}`);
+    const label = $derived(
+        t("Step {number} of {count}, {passed} passed: all steps", { ...position, passed: view.passed }),
+    );
     /** The menu gives the focus back to its button, unless it has led to a step. */
     let led = false;
 </script>
 
 <DropdownMenu.Root>
+    <!-- voice control needs the visible text in the name -->
     <DropdownMenu.Trigger
         class="menu-trigger steps-trigger"
-        aria-label={t("Step {number} of {count}, {passed} passed: all steps", {
-            number: view.currentIndex + 1,
-            count: steps.length,
-            passed: view.passed,
-        })}
+        aria-label={narrow.current ? `${fraction}, ${label}` : label}
     >
-        <span class="count"
-            >{t("Step {number} of {count}", { number: view.currentIndex + 1, count: steps.length })}</span
-        >
-        <span class="fraction">{view.currentIndex + 1}/{steps.length}</span>
+        <span class="count">{narrow.current ? fraction : t("Step {number} of {count}", position)}</span>
         <span class="segments" aria-hidden="true">
             {#each steps as step (step.id)}
                 <span class={markOf(view.step(step.id))} class:current={view.current?.id === step.id}></span>
@@ -146,18 +148,6 @@
         :global(.menu-trigger.steps-trigger) {
             gap: 3px;
             padding: 0 4px;
-        }
-    }
-    .fraction {
-        display: none;
-    }
-    /* the lesson's title needs the room */
-    @media (max-width: 479px) {
-        .count {
-            display: none;
-        }
-        .fraction {
-            display: inline;
         }
     }
 </style>
