@@ -17,7 +17,6 @@
     import HelpDialog from "./header/HelpDialog.svelte";
     import Keyboard from "./keyboard/Keyboard.svelte";
     import Printing from "./print/Printing.svelte";
-    import KeptDialog from "./checkpoints/CheckpointsDialog.svelte";
     import Layout from "./Layout.svelte";
     import type { AwaitedPack } from "./packs/awaited-pack";
     import { setVmWait } from "./packs/context";
@@ -89,7 +88,7 @@
     {#if workbench.memoryShown}<Later load={() => import("./status/MemoryDialog.svelte")} />{/if}
     <HelpDialog />
     <TranscriptDialog />
-    {#if workbench.kept}<KeptDialog />{/if}
+    {#if workbench.kept?.shown}<Later load={() => import("./checkpoints/CheckpointsDialog.svelte")} />{/if}
     {#if !workbench.startShown}
         {#if workbench.shareShown}<Later load={() => import("./links/ShareDialog.svelte")} />{/if}
         <Keyboard />
