@@ -17,23 +17,23 @@ import { cacheFolder } from "../../src/shared/node/cache";
 import { root } from "../../src/shared/node/project";
 import { hasPassed, type Finished, type Job } from "./job";
 import { nameInVm } from "./jobs/lesson";
+import { JobInputs } from "./selection/job-inputs";
 
 const FORMAT = 1;
 const schema = v.object({ format: v.literal(FORMAT), jobs: v.record(v.string(), passSchema) });
 
-/** Nothing in them can break a lesson, except its own folder. */
-const APART_FROM_LESSONS = /^(docs\/|[^/]+\.md$|lessons\/[^/]+\/[^/]+\/)/;
-
 export class TestRecords {
     readonly #hashes: [path: string, hash: string][];
+    readonly #inputs: JobInputs;
 
     /** `files`: all of the project's. They are read now, so an edit during the run does not get into its records. */
     constructor(
         files: readonly string[],
         private readonly file = join(cacheFolder(), "test-results", "passes.json"),
-        read = (path: string): string | Uint8Array => readFileSync(join(root, path)),
+        read = (path: string): string | Buffer => readFileSync(join(root, path)),
     ) {
         this.#hashes = files.filter(path => path !== "lessons/passes.json").map(path => [path, shortHash(read(path))]);
+        this.#inputs = new JobInputs(files, path => read(path).toString());
     }
 
     /** Throws "passes.unreadable". A lesson's pass in the VM also answers for its native run. */
@@ -59,12 +59,12 @@ export class TestRecords {
         return readRecords(this.file, schema)?.jobs ?? {};
     }
 
-    /** One hash for each top-level folder. Every file counts: a needless run costs less than a wrong record. */
+    /** One hash for each top-level folder. */
     #inputsOf(job: Job): Inputs {
-        const lesson = "run" in job ? job.lesson : undefined;
+        const counts = this.#inputs.of(job);
         const parts: Inputs = {};
         for (const [path, hash] of this.#hashes) {
-            if (lesson && APART_FROM_LESSONS.test(path) && !path.startsWith(`${lesson.folder}/`)) continue;
+            if (!counts(path)) continue;
             const name = /^[^/]+\//.exec(path)?.[0] ?? "the top-level files";
             parts[name] = `${parts[name] ?? ""}${path} ${hash}\n`;
         }
