@@ -1,13 +1,12 @@
 /** `grades FOLDER|ZIP`: marks from students' hand-ins. */
 import { mkdir, readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { writeFeedback } from "../../classroom/grades/report/feedback-files";
 import { MarksSheet } from "../../classroom/grades/marks-sheet";
 import { MARKS_FILE, savedMarks, saveMarks } from "../../classroom/grades/marks-sheet/rows";
 import { withOrigin, type Submissions } from "../../classroom/grades/submissions/submissions";
 import { flagSimilar, projectsOf } from "../../classroom/verify/class-projects";
-import { mirrorFlags, mirrorHelp, mirrorSettings } from "../mirror";
+import { mirrorHelp } from "../mirror";
 import { findSubmissions, preparePacks, testAll } from "../grade-projects";
 import { SANDBOX_JOBS, SandboxRouter } from "../../authoring/solve/sandbox-router";
 import { suggestion } from "../../shared/text/closest";
@@ -21,7 +20,6 @@ import {
     type GradedStudent,
     type Grades,
 } from "../../classroom/grades/grades";
-import { LATE_POLICIES } from "../../classroom/grades/marking/lateness";
 import { pointsOf, type Mark } from "../../classroom/grades/marks";
 import { reportHtml } from "../../classroom/grades/report/html";
 import { summaryOf } from "../../classroom/grades/report/summary";
@@ -31,12 +29,11 @@ import { idKey, nameKey } from "../../classroom/grades/roster/names";
 import { readRoster, type Roster } from "../../classroom/grades/roster/roster";
 import { HAND_IN_ENDING } from "../../classroom/hand-in/hand-in";
 import { callerPath, writeOutput } from "../../shared/node/caller-path";
-import { roomForMachines } from "../../shared/node/vm-capacity";
 import { usage } from "../../shared/node/usage";
 import { readCatalog, type SourceCatalog, type SourceLesson } from "../../classroom/verify/catalog";
 import type { Command } from "../command";
-import { sandboxFlags, sandboxHelp, sandboxSettings, withSandboxMachines } from "../sandboxes";
-import { jobsOf, timeLimitOf } from "../replay-flags";
+import { sandboxHelp, withSandboxMachines } from "../sandboxes";
+import { gradesOptions, type GradesOptions } from "../grades-options";
 
 const FILES = {
     grades: "grades.csv",
@@ -149,7 +146,7 @@ interface Inputs {
 async function markAll(
     submissions: Submissions,
     { catalog, roster, only, output }: Inputs,
-    options: ReturnType<typeof gradesOptions>,
+    options: GradesOptions,
 ): Promise<number> {
     const verifies = !options["no-verify"];
     const countsUnverified = options.verify ? false : !verifies || undefined;
@@ -234,84 +231,6 @@ async function markAll(
     return graded.students.some(({ marks }) => [...marks.values()].some(isOpen)) ? 1 : 0;
 }
 
-/** Throws "cli.usage". */
-function gradesOptions(argv: string[]) {
-    const { values, positionals } = parseArgs({
-        args: argv,
-        allowPositionals: true,
-        options: {
-            course: { type: "string", multiple: true, default: [] },
-            lesson: { type: "string", multiple: true, default: [] },
-            roster: { type: "string" },
-            column: { type: "string" },
-            "out-of": { type: "string" },
-            late: { type: "string" },
-            accept: { type: "string", multiple: true, default: [] },
-            refuse: { type: "string", multiple: true, default: [] },
-            "accept-unverified": { type: "boolean", default: false },
-            output: { type: "string", default: "grades" },
-            work: { type: "boolean", default: false },
-            json: { type: "boolean", default: false },
-            verify: { type: "boolean", default: false },
-            "no-verify": { type: "boolean", default: false },
-            student: { type: "string", multiple: true },
-            jobs: { type: "string" },
-            "time-limit": { type: "string" },
-            due: { type: "string" },
-            "late-percent": { type: "string" },
-            "late-days": { type: "string" },
-            "from-board": { type: "boolean", default: false },
-            "from-students": { type: "boolean", default: false },
-            ...sandboxFlags,
-            ...mirrorFlags,
-        },
-    });
-    const [source] = positionals;
-    if (source === undefined || positionals.length > 1)
-        throw usage("grades", "name one folder or zip file of hand-ins");
-    for (const name of ["column", "out-of"] as const)
-        if (values[name] !== undefined && values.roster === undefined)
-            throw usage("grades", `--${name} needs --roster`);
-    const maximum = values["out-of"];
-    const outOf = maximum === undefined ? undefined : Number(maximum.replace(",", "."));
-    if (maximum !== undefined && (!/^\d{1,6}([.,]\d\d?)?$/.test(maximum) || outOf === 0))
-        throw usage("grades", "--out-of takes a number above 0 with at most two decimals, such as 20 or 12.5");
-    const late = LATE_POLICIES.find(policy => policy === values.late);
-    if (late !== values.late) throw usage("grades", `--late takes one of ${LATE_POLICIES.join(", ")}`);
-    const stray = (["student", "jobs", "time-limit", "sandboxes"] as const).find(name => values[name] !== undefined);
-    if (values.verify && values["no-verify"]) throw usage("grades", "give either --verify or --no-verify");
-    const due = values.due === undefined ? undefined : new Date(values.due);
-    if (due && (!/^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(values.due!) || Number.isNaN(due.getTime())))
-        throw usage("grades", "--due takes a date and a time, such as 2027-03-01T23:59");
-    const percent = values["late-percent"];
-    if (percent !== undefined && (!due || !/^(100|\d\d?(\.\d\d?)?)$/.test(percent)))
-        throw usage("grades", "--late-percent takes a number from 0 to 100, and needs --due");
-    const budget = values["late-days"];
-    if (budget !== undefined && (!due || !/^\d{1,3}$/.test(budget)))
-        throw usage("grades", "--late-days takes a whole number, and needs --due");
-    if (values["from-board"] && values["from-students"])
-        throw usage("grades", "give either --from-board or --from-students");
-
-    const sandboxes = sandboxSettings("grades", values);
-    const { usual, most } = sandboxes ? SANDBOX_JOBS : { usual: 1, most: 16 };
-    const jobs = values.jobs === "auto" ? roomForMachines() : jobsOf("grades", values.jobs ?? usual, most);
-    return {
-        ...values,
-        source,
-        outOf,
-        late,
-        jobs,
-        sandboxes,
-        stray,
-        due,
-        lateDayBudget: budget === undefined ? undefined : Number(budget),
-        terms: due && { due: due.getTime(), latePercent: Number(percent ?? 0) },
-        isFromBoard: values["from-students"] ? false : values["from-board"] || undefined,
-        mirror: mirrorSettings("grades", values),
-        minutes: timeLimitOf("grades", values["time-limit"]),
-    };
-}
-
 async function openRoster(named: string, output: string): Promise<Roster> {
     const real = (path: string) => realpath(path).catch(() => path);
     const path = await real(callerPath(named));
@@ -380,7 +299,7 @@ async function verifyAll(
     graded: Grades,
     catalog: SourceCatalog,
     output: string,
-    options: ReturnType<typeof gradesOptions>,
+    options: GradesOptions,
     sandboxes: SandboxRouter | undefined,
 ): Promise<void> {
     const only = options.student?.flatMap(word => studentsNamed(graded, word));
