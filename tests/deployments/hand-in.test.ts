@@ -8,6 +8,7 @@ import type { MarkPoints } from "../../src/classroom/grades/marks";
 import { readHandIn } from "../../src/classroom/hand-in/hand-in";
 import { root } from "../../src/shared/node/project";
 import { readCatalog } from "../../src/classroom/verify/catalog";
+import { buildRelease } from "../e2e/build-release";
 import { SLOW, Visit } from "../e2e/visit";
 import { step, WHOLE_LESSON } from "../browser/step";
 
@@ -115,13 +116,9 @@ async function solveAndHandIn(visit: Visit): Promise<void> {
     expect(visit.complaints).toEqual([]);
 }
 
-test("a hand-in is made and replayed", { timeout: WHOLE_LESSON }, async () => {
-    await step(
-        "a student passes three steps, with wrong turns, editors, Ctrl-C and a reload, and hands in",
-        async () => {
-            const visit = await Visit.open();
-            await solveAndHandIn(visit).finally(() => visit.close());
-        },
+async function madeAndVerified(visit: Visit): Promise<void> {
+    await step("a student passes three steps, with wrong turns, editors, Ctrl-C and a reload, and hands in", () =>
+        solveAndHandIn(visit).finally(() => visit.close()),
     );
 
     await step("the hand-in is verified", async () => {
@@ -132,6 +129,14 @@ test("a hand-in is made and replayed", { timeout: WHOLE_LESSON }, async () => {
         ]);
         expect({ status, points: mark.points, label: mark.label }).toEqual({ status: 0, points: 8, label: "verified" });
     });
+}
+
+test("a hand-in of release 1.2.0 is verified by this one", { timeout: 2 * WHOLE_LESSON }, async () => {
+    await madeAndVerified(await Visit.open({ site: await buildRelease("239c03a3") }));
+});
+
+test("a hand-in is made and replayed", { timeout: WHOLE_LESSON }, async () => {
+    await madeAndVerified(await Visit.open());
 
     await step("with a pass moved to the step that was never solved, it fails", async () => {
         const file = JSON.parse(gunzipSync(readFileSync(HONEST)).toString()) as {

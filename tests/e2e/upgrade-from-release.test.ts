@@ -1,36 +1,13 @@
-/** Containers that were started with earlier releases. It needs the clone's history. */
+/** Containers that were started with earlier releases. */
 // @module-tag slow
-import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
-import { mkdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
-import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { currentImage } from "../../src/image/store/current-image";
-import { cacheFolder } from "../../src/shared/node/cache";
-import { root } from "../../src/shared/node/project";
 import { step } from "../browser/step";
+import { buildRelease } from "./build-release";
 import { UpgradedSite } from "./upgraded-site";
 
 /** Milliseconds, with the release's build. */
 const TIMEOUT = 3_600_000;
-
-/** Builds the release's page and image from its own sources, once for each cache. */
-async function buildRelease(commit: string): Promise<{ dist: string; image: string }> {
-    const folder = join(cacheFolder(), `release-${commit}`);
-    const [source, cache] = [join(folder, "source"), join(folder, "cache")];
-    const [dist, current] = [join(source, "dist"), join(cache, "images/current")];
-    // Vitest's variables would make Vite build for tests
-    const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST.*|NODE_ENV|TEST)$/.test(name));
-    const env = { ...Object.fromEntries(inherited), DRYDOCK_CACHE: cache };
-    const run = (script: string) =>
-        promisify(execFile)("bash", ["-eo", "pipefail", "-c", script, root], { cwd: source, env, maxBuffer: Infinity });
-    await mkdir(source, { recursive: true });
-    if (!existsSync(join(dist, "index.html")))
-        await run(`git -C "$0" archive ${commit} | tar -x; npm ci --ignore-scripts; npx vite build`);
-    if (!existsSync(current)) await run("node src/cli/bootstrap.mjs image build core");
-    return { dist, image: join(cache, "images", (await readFile(current, "utf8")).trim()) };
-}
 
 test("a container of release 1.2.0 runs on in this one, with its linked modules", { timeout: TIMEOUT }, async () => {
     const release = await buildRelease("239c03a3");

@@ -8,6 +8,7 @@ import { startServer, type RunningServer, type ServerOptions } from "../../src/h
 import { nativeAddress } from "../../src/machine/remote/address";
 import { TestGateway } from "../gateway/test-gateway";
 import { nativeIfPossible } from "../machine/machine";
+import type { BuiltSite } from "./build-release";
 
 export { SLOW, solution } from "../browser/lesson-page";
 
@@ -35,6 +36,7 @@ export class Visit extends LessonPage {
      * `native`: for tests that are not about the emulator; they use it only where no native guest can run.
      * `courses`: served beside the page's own.
      * `served`: further routes and settings of the server.
+     * `site`: another page and image than today's.
      */
     static async open({
         host = "localhost",
@@ -42,13 +44,13 @@ export class Visit extends LessonPage {
         touch = false,
         courses = undefined as ServerOptions["courses"],
         served = {} as Pick<ServerOptions, "routes" | "config" | "upgrade">,
+        site = undefined as BuiltSite | undefined,
     } = {}): Promise<Visit> {
-        const { folder } = await currentImage();
+        site ??= { image: (await currentImage()).folder, dist: await ensurePage() };
         const hosted = native && nativeIfPossible ? new TestGateway() : undefined;
         const server = await startServer({
             port: 0,
-            dist: await ensurePage(),
-            image: folder,
+            ...site,
             courses,
             ...served,
             upgrade: hosted?.upgrade ?? served.upgrade,
