@@ -76,10 +76,15 @@ export const wine: OpenHost = async (folder, project) => {
         place,
     );
 
+    // Wine 8 refuses TCP keepalive, so even Node's own `fetch` cannot connect
+    const noKeepalive =
+        "import { Socket } from 'node:net'; Socket.prototype.setKeepAlive = function () { return this; }";
+    const command = ["wine", join(folder, "node/bin/node.exe"), "--import", `data:text/javascript,${noKeepalive}`];
+
     const cache = join(folder, "a cache");
     const env = { ...settings, DRYDOCK_CACHE: `Z:${cache.replaceAll("/", "\\")}` };
     return {
-        ...host(cache, project, ["wine", join(folder, "node/bin/node.exe")], env),
+        ...host(cache, project, command, env),
         close: () => run(["wineserver", "--wait"], place),
     };
 };

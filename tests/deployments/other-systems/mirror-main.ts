@@ -13,7 +13,7 @@ const mirror = await openPullThrough({
     upstreams: JSON.parse(upstreams) as PullThroughOptions["upstreams"],
     folder: join(cacheFolder(), "mirror"),
     limit: Number(limit),
-    tell: () => undefined,
+    tell: console.error,
 });
 const digestAt = async (path: string): Promise<string> =>
     digestOf(await new Response((await mirror.open(path)).body).bytes());
