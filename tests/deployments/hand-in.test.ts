@@ -51,8 +51,8 @@ async function solveAndHandIn(visit: Visit): Promise<void> {
     await shows(/^[0-9a-f]{12}$/m);
     await student.type(`docker rm -f ${/^[0-9a-f]{12}$/m.exec(await student.terminalText())![0].slice(0, 5)}`);
     await student.writeFile("board.sh", board!.solve[1]!);
-    await expect.poll(async () => (await student.type("grep -q ferry:1.0 timetable/board.sh")).code).toBe(0);
-    expect((await student.type("sh timetable/board.sh")).code).toBe(0);
+    await expect.poll(async () => (await student.type("grep -q ferry:1.0 board.sh")).code).toBe(0);
+    expect((await student.type("sh board.sh")).code).toBe(0);
     await visit.passes(board!.title);
 
     const checkpoints = async () => {
