@@ -35,6 +35,8 @@ const base = layerOf(entriesOf(lower));
 const changes = layerOf([
     ...layerBetween(sampleTree(), upper),
     ...["/opaque/.wh..wh..opq", "/opaque/shown"].map(path => ({ path, node: fileNode("") })),
+    // or the engine would unpack it whenever another pull has stored the base first
+    noise("/changes"),
 ]);
 const otherTar = writeTar([noise("/other")], { mtime: 1_700_000_000 });
 const other = await compressZstd(otherTar, 1);
