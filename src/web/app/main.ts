@@ -4,7 +4,6 @@
  *     loading -> choosing -> claiming -> opening -> starting -> done
  *             -> studio, or empty
  */
-import "./buffer";
 import "./startup/libraries";
 import "../ui/theme.css";
 import { mount } from "svelte";

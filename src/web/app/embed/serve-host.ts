@@ -1,5 +1,4 @@
 /** Starts the sandbox that a host page has asked for, and answers that page. */
-import "../buffer";
 import "../../ui/theme.css";
 import { mount } from "svelte";
 import * as v from "valibot";

@@ -1,5 +1,4 @@
 /** The page at "#/open". It starts no VM, opens none of the visitor's work, and knows nothing of their class. */
-import "../buffer";
 import "../../ui/theme.css";
 import { mount } from "svelte";
 import { siteStorage } from "../../../shared/browser/site";

@@ -1,5 +1,4 @@
 /** The page of a browser that cannot run the VM: it says why, and shows the lessons' text. */
-import "../buffer";
 import "../../ui/theme.css";
 import { mount } from "svelte";
 import { lessonTranslations } from "../../ui/translation/lesson-translations.svelte";

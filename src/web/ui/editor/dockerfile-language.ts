@@ -1,5 +1,6 @@
 /** Connects dockerfile-language-service to Monaco: diagnostics, completion and hover in Dockerfiles. */
 import { DockerfileLanguageServiceFactory } from "dockerfile-language-service";
+import "../../../shared/dockerfile-ast-patch";
 import type { CompletionItem, Diagnostic, MarkupContent, Range, TextEdit } from "vscode-languageserver-types";
 import type * as Monaco from "monaco-editor/editor/editor.api";
 import { t } from "../../../shared/i18n/translate";

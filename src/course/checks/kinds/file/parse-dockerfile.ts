@@ -1,5 +1,6 @@
 /** Reads a Dockerfile with the parser that the editor's help uses. It is large, so the checks load this module on demand. */
 import { DockerfileParser, JSONInstruction, ModifiableInstruction } from "dockerfile-ast";
+import "../../../../shared/dockerfile-ast-patch";
 import { oneLine, type Instruction } from "./dockerfile";
 
 export function parseDockerfile(text: string): Instruction[] {
