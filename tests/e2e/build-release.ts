@@ -4,6 +4,8 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { withBuildLock } from "../../src/image/builder/stage-runner/build-lock";
+import { silentReporter } from "../../src/image/builder/stage-runner/reporter";
 import { cacheFolder } from "../../src/shared/node/cache";
 import { root } from "../../src/shared/node/project";
 
@@ -24,8 +26,11 @@ export async function buildRelease(commit: string): Promise<BuiltSite> {
     const run = (script: string) =>
         promisify(execFile)("bash", ["-eo", "pipefail", "-c", script, root], { cwd: source, env, maxBuffer: Infinity });
     await mkdir(source, { recursive: true });
-    if (!existsSync(join(dist, "index.html")))
-        await run(`git -C "$0" archive ${commit} | tar -x; npm ci --ignore-scripts; npx vite build`);
-    if (!existsSync(current)) await run("node src/cli/bootstrap.mjs image build core");
+    // test files that run side by side ask for the same release
+    await withBuildLock(`release-${commit}`, { report: silentReporter }, async () => {
+        if (!existsSync(join(dist, "index.html")))
+            await run(`git -C "$0" archive ${commit} | tar -x; npm ci --ignore-scripts; npx vite build`);
+        if (!existsSync(current)) await run("node src/cli/bootstrap.mjs image build core");
+    });
     return { dist, image: join(cache, "images", (await readFile(current, "utf8")).trim()) };
 }
