@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { CheckResult, CommandRecord } from "../../src/course/checks/check";
 import { checkKinds } from "../../src/course/checks/registry";
 import { runChecks } from "../../src/course/checks/runner/run";
+import { createFaults } from "../../src/sandbox/network-faults/guest-faults";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
@@ -201,7 +202,7 @@ describe("checks on the real engine", () => {
     });
 });
 
-describe("checks that need the VM's memory controller or its slow CPU", () => {
+describe("checks that need the VM's kernel or its slow CPU", () => {
     useEngine(false);
 
     test("exits at once", async () => {
@@ -211,6 +212,13 @@ describe("checks that need the VM's memory controller or its slow CPU", () => {
             code: "container.exited",
             message: expect.stringContaining("exited with code 3"),
         });
+    });
+
+    test("a delay shows on its own link only", async () => {
+        await sh("for name in one two three; do docker run -d --name $name busybox sleep 1000; done");
+        await createFaults(machine).make({ kind: "disturb", one: ["one"], other: ["two"], delay: 300, loss: 0 });
+        expect(await check("link", { between: ["one", "two"], state: "slow" })).toMatchObject({ status: "pass" });
+        expect(await check("link", { between: ["one", "three"], state: "open" })).toMatchObject({ status: "pass" });
     });
 
     test.each([

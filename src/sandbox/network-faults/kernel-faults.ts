@@ -17,8 +17,8 @@ case $queues in *'"prio"'*)
         echo "==> filters $cable <=="; tc -j filter show dev "$cable"
     done
 esac
-for process; do set -- "$@" "/proc/$process/net/igmp" "/proc/$process/net/route"; shift; done
-tail -vn +1 /sys/class/net/veth*/iflink "$@" 2>/dev/null
+for process; do set -- "$@" "/proc/$process"/root/sys/class/net/*/iflink "/proc/$process/net/route"; shift; done
+tail -vn +1 /sys/class/net/veth*/ifindex "$@" 2>/dev/null
 true`;
 
 /** A rule that drops packets by their addresses; undefined stands for any address. */
@@ -70,10 +70,10 @@ export function parseKernelFaults(output: string): KernelFaults {
         const text = parts.get(name);
         return text ? (JSON.parse(text) as T[]) : [];
     };
-    // the end of a cable that is in a container keeps its number, and the other end names it
+    // Only the machine's ends have unique numbers: in each container, the engine counts from the start.
     const cables = new Map(
         [...parts].flatMap(([name, text]) => {
-            const cable = /^\/sys\/class\/net\/(.*)\/iflink$/.exec(name)?.[1];
+            const cable = /^\/sys\/class\/net\/(.*)\/ifindex$/.exec(name)?.[1];
             return cable === undefined ? [] : [[Number(text), cable] as const];
         }),
     );
@@ -98,9 +98,7 @@ export function parseKernelFaults(output: string): KernelFaults {
         cableOf(pid, address) {
             const device = deviceOf(parts.get(`/proc/${pid}/net/route`) ?? "", address);
             if (device === undefined) return undefined;
-            // "12\teth0      :     1      V3"
-            const line = new RegExp(`^(\\d+)\\s+${device}\\s`, "m").exec(parts.get(`/proc/${pid}/net/igmp`) ?? "");
-            return line ? cables.get(Number(line[1])) : undefined;
+            return cables.get(Number(parts.get(`/proc/${pid}/root/sys/class/net/${device}/iflink`)));
         },
     };
 }

@@ -19,7 +19,7 @@ interface Told {
 }
 
 const addresses = { a: "172.18.0.4", b: "172.18.0.3", c: "172.18.0.2" };
-const pids = { a: 387, b: 363, c: 371 };
+const pids = { a: 446, b: 410, c: 373 };
 
 /** A guest with the containers a, b and c, whose tools print `output`. */
 function guest(output: string, told: Partial<Record<keyof typeof pids, Told>> = {}) {
@@ -114,12 +114,12 @@ describe("faults", () => {
     test("a delay is a queue on the receiver's cable, for one sender", async () => {
         const change: FaultChange = { kind: "disturb", one: [names.a], other: [names.b], delay: 200, loss: 0.3 };
         expect(await commands(calm, change)).toEqual([
-            "tc qdisc add dev veth9467102 root handle 1: prio bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0",
-            "tc qdisc add dev veth9467102 parent 1:2 netem delay 200ms loss 30%",
-            "tc filter add dev veth9467102 parent 1: protocol ip u32 match ip src 172.18.0.4 flowid 1:2",
-            "tc qdisc add dev veth33ebd03 root handle 1: prio bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0",
-            "tc qdisc add dev veth33ebd03 parent 1:2 netem delay 200ms loss 30%",
-            "tc filter add dev veth33ebd03 parent 1: protocol ip u32 match ip src 172.18.0.3 flowid 1:2",
+            "tc qdisc add dev vethc65a4c6 root handle 1: prio bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0",
+            "tc qdisc add dev vethc65a4c6 parent 1:2 netem delay 200ms loss 30%",
+            "tc filter add dev vethc65a4c6 parent 1: protocol ip u32 match ip src 172.18.0.4 flowid 1:2",
+            "tc qdisc add dev veth80e8378 root handle 1: prio bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0",
+            "tc qdisc add dev veth80e8378 parent 1:2 netem delay 200ms loss 30%",
+            "tc filter add dev veth80e8378 parent 1: protocol ip u32 match ip src 172.18.0.3 flowid 1:2",
         ]);
     });
 

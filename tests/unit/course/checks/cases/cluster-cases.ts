@@ -124,7 +124,7 @@ const two: FakeContainer[] = [
 const kernel =
     (rules: string, queues = ""): World["exec"] =>
     () => ({
-        stdout: `==> rules <==\n${rules}\n==> queues <==\n${queues}\n==> /sys/class/net/veth9/iflink <==\n7\n==> /proc/11/net/igmp <==\n7\teth0      :     1      V3\n==> /proc/11/net/route <==\nIface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\neth0\t000012AC\t00000000\t0001\t0\t0\t0\t0000FFFF\n`,
+        stdout: `==> rules <==\n${rules}\n==> queues <==\n${queues}\n==> /sys/class/net/veth9/ifindex <==\n7\n==> /proc/11/root/sys/class/net/eth0/iflink <==\n7\n==> /proc/11/net/route <==\nIface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\neth0\t000012AC\t00000000\t0001\t0\t0\t0\t0000FFFF\n`,
     });
 const dropped = "-A DOCKER-USER -s 172.18.0.2/32 -d 172.18.0.3/32 -j DROP";
 const late = '[{"kind":"netem","dev":"veth9","handle":"1:","root":true,"options":{"delay":{"delay":0.5}}}]';
