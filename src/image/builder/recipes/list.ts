@@ -1,6 +1,7 @@
 import { adminer, likePhpMyAdmin } from "./web/adminer";
 import { alpineLike } from "./bases/alpine-like";
-import { busybox, likeBusybox128 } from "./bases/busybox";
+import { busybox } from "./bases/busybox";
+import { likeBusybox128 } from "./bases/busybox-like-1.28";
 import { caddy } from "./web/caddy";
 import { cassandra } from "./data/cassandra";
 import { debian } from "./bases/debian";

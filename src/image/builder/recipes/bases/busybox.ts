@@ -46,9 +46,3 @@ export const busybox: PlanRecipe = async inputs => {
         },
     };
 };
-
-export const likeBusybox128: PlanRecipe = () => ({
-    code: import.meta.filename,
-    description: byDrydock("BusyBox 1.37 with an nslookup that behaves like that of 1.28"),
-    copy: { nslookup: "/bin/" },
-});
