@@ -41,6 +41,9 @@ export const debian: PlanRecipe = inputs => {
             addAuthority(root, await readFile(join(trust.folder, "ca.crt")));
             // packages whose programs have alternatives make links to manuals there, and fail without the folders
             for (const section of [1, 5, 7, 8]) root.mkdir(`/usr/share/man/man${section}`);
+            // `docker cp` of Debian's Docker 28.5 fails if a mount lies behind an absolute link, as Docker's own socket does
+            root.symlink("/var/run", "../run");
+            root.symlink("/var/lock", "../run/lock");
             root.mkdir(STUBS);
             for (const [folder, names] of Object.entries(KEPT_FOR_APK))
                 for (const name of names) root.hardLink(`/usr/lib/drydock/debian/${name}`, `${folder}/${name}`);
