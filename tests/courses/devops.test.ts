@@ -70,7 +70,13 @@ volumes:
         { type: "docker compose --help", says: /^Commands:\n(.*\n)* +up +Create and start containers/m },
         ...[
             { type: "docker compose version", says: /^Docker Compose version/ },
-            { type: "docker compose convert", says: /published: "5000"/ },
+            // Compose 2.36 dropped this name of `config`
+            {
+                type: "docker compose convert",
+                refused: "anywhere" as const,
+                says: /unknown docker command: "compose convert"/,
+            },
+            { type: "docker compose config", says: /published: "5000"/ },
             { type: "docker compose build" },
             { type: "docker compose pull" },
             { type: "docker compose create" },

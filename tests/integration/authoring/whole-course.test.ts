@@ -22,6 +22,9 @@ test("the course's lessons have no problems and no notes", async () => {
     expect(parsed.parts.flatMap(part => part.lessons).length).toBeGreaterThan(0);
 }, 120_000);
 
+/** What the linter rightly says of such a course. */
+const EXPECTED_NOTES = ["lesson.long-cheat-sheet", "lesson.missing-prerequisite"];
+
 test("every second lesson, drill and project of Drydock's course works without the others, in reverse", async () => {
     const all = [...lessonFolders(await readLessons()).keys()];
     for (const half of [0, 1]) {
@@ -30,7 +33,7 @@ test("every second lesson, drill and project of Drydock's course works without t
             write({ "course.yaml": COURSE, "remix.yaml": "from: drydock", "01-a/part.yaml": part("a", ids) }),
         );
         const { course, problems } = parseCourse(files, checkKinds);
-        expect(problems.filter(({ code }) => code !== "lesson.long-cheat-sheet")).toEqual([]);
+        expect(problems.filter(({ code, note }) => !(note && EXPECTED_NOTES.includes(code)))).toEqual([]);
         expect(course.parts[0]!.lessons.map(({ id }) => id)).toEqual(ids);
     }
 }, 120_000);

@@ -6,6 +6,7 @@ export const unsolved = ({
     accepts: _accepts,
     hidden: _hidden,
     revealed: _revealed,
+    scheme: _scheme,
     observe,
     ...step
 }: Step): Step => ({
