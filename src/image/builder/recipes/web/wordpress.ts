@@ -42,6 +42,8 @@ const wordpressIn =
             root.chown(SOURCE, uid, gid, { recursive: true });
 
             for (const name of ["mysqli", "opcache", "exif", "zip"]) installExtension(root, name);
+            // at PHP's 30 s, a slow computer's VM fails the first page and the installation
+            root.write("/usr/local/etc/php/conf.d/drydock-timeout.ini", "max_execution_time=600\n");
             if (command !== "php-fpm") for (const name of ["rewrite", "expires"]) enableInApache(root, "mods", name);
         },
     });
