@@ -73,7 +73,10 @@ test("a reload and a reopened tab reattach without the emulator, and a second ta
     await press(reopened.page, "Restart");
     await shows(reopened.page, "Your sandbox is open in another tab.");
     await second.succeeds("docker volume inspect mine");
-    expect(asked.filter(url => /\.wasm|\/vm\/(files|disk|bases)\//.test(url))).toEqual([]);
+    // Ruff belongs to the editor
+    expect(asked.filter(url => !url.includes("/ruff_wasm") && /\.wasm|\/vm\/(files|disk|bases)\//.test(url))).toEqual(
+        [],
+    );
 });
 
 test("a full server queues and offers the tab, and a wrong link gets no sandbox", async () => {
