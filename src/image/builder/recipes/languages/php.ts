@@ -11,7 +11,7 @@ import { fromDebian, type PlanRecipe } from "../recipe";
 /** a2enmod and the like are in Perl; the image's bin/a2 stands in for them. */
 export const LEFT_OUT = [...PERL, ...HOST_TOOLS, "libjansson4"];
 
-const INI = "/usr/local/etc/php";
+export const INI = "/usr/local/etc/php";
 /** Extensions wait here for docker-php-ext-install, so that naming one in php.ini without it fails, as it does elsewhere. */
 const UNINSTALLED = "/usr/lib/php/uninstalled";
 /** The extensions that are compiled into PHP elsewhere, each after those that it builds on. */

@@ -7,7 +7,7 @@ import { addHostFiles } from "../../tree/host-files";
 import { copyNode } from "../../tree/node";
 import { unpack } from "../../tree/tar";
 import type { Tree } from "../../tree/tree";
-import { installExtension } from "../languages/php";
+import { INI, installExtension } from "../languages/php";
 import { fromDebian, type PlanRecipe } from "../recipe";
 
 const DEBIANS = "/usr/share/wordpress";
@@ -42,8 +42,8 @@ const wordpressIn =
             root.chown(SOURCE, uid, gid, { recursive: true });
 
             for (const name of ["mysqli", "opcache", "exif", "zip"]) installExtension(root, name);
-            // at PHP's 30 s, a slow computer's VM fails the first page and the installation
-            root.write("/usr/local/etc/php/conf.d/drydock-timeout.ini", "max_execution_time=600\n");
+            // in the VM, the first page alone takes most of PHP's default of 30 s
+            root.write(`${INI}/conf.d/drydock-timeout.ini`, "max_execution_time=600\n");
             if (command !== "php-fpm") for (const name of ["rewrite", "expires"]) enableInApache(root, "mods", name);
         },
     });
