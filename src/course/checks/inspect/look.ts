@@ -8,11 +8,11 @@ import type {
     NetworkDetails,
     VolumeDetails,
 } from "../../../machine/docker/docker";
-import { delay } from "../../../shared/async/abort";
 import { missingText } from "../../../shared/domain/missing-image";
 import type { Translatable } from "../../../shared/i18n/message";
 import type { CheckContext, CommandRecord } from "../check";
 import { lastLines } from "../outcome";
+import { inspectOnceStarted } from "./just-started";
 
 export const workspaceEntries = (context: CheckContext): Promise<FileEntry[]> =>
     context.memo("workspace", () => context.workspace.list("", { recursive: true, signal: context.signal }));
@@ -20,38 +20,9 @@ export const workspaceEntries = (context: CheckContext): Promise<FileEntry[]> =>
 export const allContainers = (context: CheckContext): Promise<ContainerSummary[]> =>
     context.memo("containers", () => context.docker.containers.list({ all: true, signal: context.signal }));
 
-/**
- * Milliseconds. `docker run -d` has ended before a program that fails at once has, and the engine calls the container
- * "running" until then: for up to 0.7 s in the emulator.
- */
-const YOUNG = 1_000;
-
-/** Milliseconds. On a busy computer the engine learns of the end later still, so up to this age the kernel is asked. */
-const DOUBTFUL = 5_000;
-
-/** Milliseconds between two questions to an engine that is behind. */
-const AGAIN = 250;
-
-/** If the container has only just started, it is looked at again a moment later. */
+/** A container that has only just started is given time to fail. */
 export const containerDetails = (context: CheckContext, id: string): Promise<ContainerDetails | undefined> =>
-    context.memo(`container ${id}`, async () => {
-        const look = () => context.docker.containers.inspect(id, context.signal);
-        let details = await look();
-        // both clocks are the computer's: the guest's is set from it
-        const started = Date.parse(details?.startedAt ?? "") || 0;
-        while (details?.state === "running") {
-            const age = Date.now() - started;
-            if (age < 0 || age >= DOUBTFUL) break;
-            if (age >= YOUNG && (await isAlive(context, details.pid))) break;
-            await delay(Math.max(YOUNG - age, AGAIN), context.signal);
-            details = await look();
-        }
-        return details;
-    });
-
-/** A process that has ended has no `exe`, even before its parent has noticed. */
-const isAlive = async (context: CheckContext, pid: number): Promise<boolean> =>
-    (await context.exec(["test", "-e", `/proc/${pid}/exe`], { signal: context.signal })).code === 0;
+    context.memo(`container ${id}`, () => inspectOnceStarted(context, id));
 
 export const allImages = (context: CheckContext): Promise<ImageSummary[]> =>
     context.memo("images", () => context.docker.images.list(context.signal));
