@@ -36,6 +36,7 @@ const KEYRING = "/usr/share/keyrings/debian.lab.asc";
 /** What remains of the packages that an image leaves out when apt installs and purges them. */
 const LEFT_BEHIND: Readonly<Record<string, readonly string[]>> = {
     adminer: ["/var/lib/php/modules/*/apache2"],
+    "php-fpm": ["/var/lib/php/modules/*/fpm"],
     // postgresql-common makes a cluster of its own, and links the manual pages
     postgres: [
         ...["/etc/postgresql", "/var/lib/postgresql", "/var/log/postgresql", "/var/lib/dpkg/statoverride"],
@@ -51,7 +52,7 @@ const epoch = Number(epochOf(lock));
 const debian = openDebian({ lock, log: join(folder, "log") });
 const readDebs = (files: readonly string[]): Promise<Deb[]> => Promise.all(files.map(file => readDeb(file)));
 
-const recipeOf = (name: string): string => join(root, recipeFiles(name.replace(/-fpm$/, ""))[0]!);
+const recipeOf = (name: string): string => join(root, [name, name.replace(/-fpm$/, "")].flatMap(recipeFiles)[0]!);
 
 /** The images whose recipe installs packages. The others only take files out of theirs. */
 const installing = Object.keys(lock.debian.images).filter(
