@@ -70,5 +70,5 @@ test("a student's download has none of the studio, which works offline after one
     await studio.shows(/\d problems? in First/);
     await studio.enter("Publish");
     const [zip] = await Promise.all([page.waitForEvent("download"), studio.button("Download the folder").click()]);
-    expect(zip.suggestedFilename()).toBe("on-a-train.zip");
+    expect(zip.suggestedFilename()).toMatch(/^on-a-train-[0-9a-f]{8}\.zip$/);
 });
