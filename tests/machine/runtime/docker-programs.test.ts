@@ -1,4 +1,5 @@
 // @module-tag slow
+// @packs dockerfile
 import { describe, expect, test } from "vitest";
 import { tooNewNote } from "../../../src/course/checks/explain/too-new";
 import { instructionsOf } from "../../../src/machine/machine";
