@@ -5,13 +5,16 @@ import { check, type FakeContainer } from "../fakes";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const stat = (state, ticks = 2) => ({
+const stat = (state: string, ticks = 2) => ({
     stdout: `42 (my app) S) ${state} 40 42 42 0 -1 4194560 310 0 0 0 ${ticks / 2} ${ticks / 2} 0 0 20 0 1 0 5310\n`,
 });
 const GONE = { code: 1 };
 
 /** `noticed`: milliseconds until the engine knows of an exit. `age`: of the container when the check begins. */
-async function checkAtStart(process, { noticed = undefined as number | undefined, age = 0 } = {}) {
+async function checkAtStart(
+    process: { stdout?: string; code?: number },
+    { noticed = undefined as number | undefined, age = 0 } = {},
+) {
     const web: FakeContainer = { name: "web", pid: 42, startedAt: new Date(Date.now() - age).toISOString() };
     if (noticed !== undefined) setTimeout(() => Object.assign(web, { state: "exited", exitCode: 3 }), noticed);
     const exec = vi.fn(() => process);
