@@ -17,7 +17,10 @@ test("a reveal.js deck runs a container and shows its page from the portable fol
     const options = ["--no-build", "--only", "containers/why", "--portable", "--systems", "linux-x64"];
     await run([...drydock, "site", folder, ...options], { cwd: root });
     const start = ["sh", join(folder, "start-linux.sh"), "--host", "127.0.0.1", "--port", "0", "--json"];
-    const server = await serving(start, { cwd: "/", env: { PATH: "/usr/bin:/bin", TMPDIR: top } });
+    const server = await serving([...start, "--embed-origin", "any"], {
+        cwd: "/",
+        env: { PATH: "/usr/bin:/bin", TMPDIR: top },
+    });
     onTestFinished(async () => void (await server.stop()));
     buildDeck(join(top, "deck"), server.url);
 
