@@ -35,7 +35,14 @@ export class LessonPage {
     async passes(title: string): Promise<void> {
         await this.student.openStep(title);
         await this.check(title);
-        await this.student.step(title).getByText("(passed)").first().waitFor({ state: "attached", timeout: SLOW });
+        const step = this.student.step(title);
+        await step
+            .getByText("(passed)")
+            .first()
+            .waitFor({ state: "attached", timeout: SLOW })
+            .catch(async (cause: unknown) => {
+                throw new Error(`"${title}" has not passed:\n${await step.innerText()}`, { cause });
+            });
     }
 
     async saysWhy(title: string, why: string | RegExp): Promise<void> {
@@ -62,7 +69,8 @@ export class LessonPage {
     }
 
     async terminalShows(text: string): Promise<void> {
-        await until(async () => (await this.student.terminalText()).includes(text) || undefined, {
+        const shown = () => (text.includes("\n") ? this.student.terminalText() : this.student.unwrappedText());
+        await until(async () => (await shown()).includes(text) || undefined, {
             every: 100,
             timeout: 60_000,
             what: `"${text}" in the terminal`,

@@ -55,13 +55,22 @@ export class Student {
         this.#ended = await this.page.evaluate(() => performance.getEntriesByName("drydock:command").length);
     }
 
-    /** What the visible terminal shows. */
-    async terminalText(): Promise<string> {
+    async #rows(): Promise<string[]> {
         const rows = await this.page.locator('[role="tabpanel"]:visible .xterm-rows > div').allTextContents();
-        return rows
-            .map(row => row.replace(/\u00a0/g, " ").trimEnd())
+        return rows.map(row => row.replaceAll("\u00a0", " "));
+    }
+
+    /** What the visible terminal shows, one line for each row. */
+    async terminalText(): Promise<string> {
+        return (await this.#rows())
+            .map(row => row.trimEnd())
             .join("\n")
             .trimEnd();
+    }
+
+    /** The same without line breaks. Look for messages in this: the terminal wraps them at any character. */
+    async unwrappedText(): Promise<string> {
+        return (await this.#rows()).join("");
     }
 
     async focusTerminal(): Promise<void> {

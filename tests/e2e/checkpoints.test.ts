@@ -12,7 +12,7 @@ describe("a kept machine", () => {
     const button = (name: string | RegExp) => visit.page.getByRole("button", { name });
     const says = async (command: string, text: string) => {
         expect(await visit.student.type(command)).toMatchObject({ command });
-        await expect.poll(() => visit.student.terminalText()).toContain(text);
+        await visit.terminalShows(text);
     };
     const openList = async () => {
         await button("Reset").click();

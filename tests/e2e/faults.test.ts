@@ -46,7 +46,7 @@ describe("a machine at work", () => {
     const shows = (text: string | RegExp) => page.getByText(text).first().waitFor({ timeout: SLOW });
     const prints = async (command: string, text: string) => {
         await student.type(`clear; ${command}`);
-        await expect.poll(() => student.terminalText(), patience).toContain(text);
+        await visit.terminalShows(text);
     };
     /** The student looks at another tab and back. That saves a checkpoint at once; the timer waits 45 s after the last one. */
     const switchTabs = () =>

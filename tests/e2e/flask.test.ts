@@ -27,9 +27,7 @@ test("a student in Chromium does the Flask lesson, with wrong turns", { timeout:
         await saysWhy("Write the Dockerfile", /WORKDIRR/);
         const { code } = await student.type("docker build -t docker-flask:1.0 .", { timeout: SLOW });
         expect(code).not.toBe(0);
-        // the terminal wraps the message anywhere
-        const unwrapped = async () => (await student.terminalText()).replaceAll("\n", "");
-        await expect.poll(unwrapped).toMatch(/unknown ?instruction: ?WORKDIRR/i);
+        await visit.terminalShows("unknown instruction: WORKDIRR");
     });
 
     await step("corrects it, answers the question, and passes", async () => flaskSteps.writeDockerfile(visit));
@@ -70,7 +68,7 @@ test("a student in Chromium does the Flask lesson, with wrong turns", { timeout:
 
     await step("takes a port that is taken, is told so, and runs the image twice", async () => {
         expect((await student.type("docker run -d --name second -p 8000:5000 docker-flask:1.0")).code).not.toBe(0);
-        await expect.poll(() => student.terminalText()).toContain("port is already allocated");
+        await visit.terminalShows("port is already allocated");
         await saysWhy("Run it twice", /port/);
         await student.type("docker rm second");
         await flaskSteps.runTwice(visit);

@@ -33,7 +33,7 @@ describe("changing lessons", () => {
     /** Types the command, once, and waits until the terminal shows `words`. */
     const prints = async (command: string, words: string) => {
         await student.type(`clear; ${command}`);
-        await expect.poll(() => student.terminalText(), patience).toContain(words);
+        await visit.terminalShows(words);
     };
 
     test("in one visit", async () => {

@@ -128,7 +128,7 @@ test("a student brings a project to the playground, and finds it again", async (
         await page.reload();
         await student.ready();
         await student.type("clear; docker ps --format '{{.Names}} {{.State}}'");
-        await expect.poll(() => student.terminalText(), patience).toContain("workspace-web-1 running");
+        await expect.poll(() => student.unwrappedText(), patience).toContain("workspace-web-1 running");
         await page.getByRole("treeitem", { name: "compose.yaml" }).waitFor();
         expect(visit.complaints).toEqual([]);
     });

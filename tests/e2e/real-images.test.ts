@@ -35,13 +35,13 @@ test("a student fetches a real image, fills the disk, reloads, and gets more mem
         expect(upstream.registry.asked).toEqual([]);
         await question.getByRole("button", { name: "Allow" }).click();
         expect(await pull).toBe(0);
-        await expect.poll(() => student.terminalText()).toContain("mongo:8 is the real image, from the mirror.");
+        await expect.poll(() => student.unwrappedText()).toContain("mongo:8 is the real image, from the mirror.");
     });
 
     await step("the real image wins, and the catalogue answers for one that the upstream lacks", async () => {
         expect(await run("docker pull -q busybox && docker cp $(docker create busybox x):LICENSE /tmp")).toBe(0);
         expect(await run("docker run -q --rm python:3.13-slim true")).toBe(0);
-        await expect.poll(() => student.terminalText()).toContain("python:3.13-slim is Drydock's own build");
+        await expect.poll(() => student.unwrappedText()).toContain("python:3.13-slim is Drydock's own build");
         await page.getByRole("tab", { name: "Network" }).click();
     });
 

@@ -72,7 +72,7 @@ test.runIf(canRunNatively())(
             await page.getByRole("tab", { name: "Network" }).click();
             await page.getByRole("switch", { name: "Internet access" }).click();
             expect(await run("curl -fs https://github.com/install.sh | sh")).toBe(0);
-            await expect.poll(() => student.terminalText()).toContain("github.com is out of reach.");
+            await expect.poll(() => student.unwrappedText()).toContain("github.com is out of reach.");
             await page.getByRole("switch", { name: "Internet access" }).click();
         });
 
@@ -84,7 +84,9 @@ test.runIf(canRunNatively())(
             await page.getByRole("button", { name: /^Open/ }).click();
             await question.getByText("code from a link").waitFor({ timeout: SLOW });
             await question.getByRole("button", { name: "Use only the catalogue" }).click();
-            await expect.poll(() => student.terminalText(), { timeout: SLOW }).toContain("github.com is out of reach.");
+            await expect
+                .poll(() => student.unwrappedText(), { timeout: SLOW })
+                .toContain("github.com is out of reach.");
             expect(sockets).toEqual([]);
         });
         expect(visit.complaints).toEqual([]);

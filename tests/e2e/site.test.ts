@@ -54,9 +54,7 @@ test("a student uses two sites of one origin", async () => {
         await lesson.student.open(lesson.url);
         await lesson.student.writeFile("only-in-one.txt", "mine");
         expect((await lesson.student.type("docker pull redis")).code).not.toBe(0);
-        // the terminal may wrap the line anywhere
-        const shown = async () => (await lesson.student.terminalText()).replace(/\s/g, "");
-        await expect.poll(shown).toMatch(/redis.*isnotonthissite.*--packredis/);
+        await expect.poll(() => lesson.student.unwrappedText()).toMatch(/redis.*is not on this site.*--pack redis/);
         expect(server.served.filter(({ path }) => !path.startsWith("/one/"))).toEqual([]);
         // this host does not compress
         expect(server.served.filter(({ path }) => /^\/one\/vm\/.*\.wasm$/.test(path))).toEqual([]);

@@ -48,7 +48,7 @@ test.each(["localhost", CLASSROOM])("a lesson in two tabs at %s", async host => 
             expect((await student.type("docker volume inspect mine")).code).toBe(0);
             await student.type("cat mine.txt app.py");
             await expect
-                .poll(() => student.terminalText())
+                .poll(() => student.unwrappedText())
                 .toMatch(/made-in-the-first[^]*at the last moment' # not saved yet/);
         },
     );

@@ -70,7 +70,7 @@ test("a container of release 1.1.0 runs on in this one", { timeout: TIMEOUT }, a
         await page.getByText("cannot run today's images").waitFor();
         await page.getByRole("button", { name: "Restart", exact: true }).click();
         await page.getByRole("alertdialog").getByRole("button", { name: "Restart" }).click();
-        await expect.poll(() => student.terminalText(), { timeout: 60_000 }).not.toContain("It is 32-bit");
+        await expect.poll(() => student.unwrappedText(), { timeout: 60_000 }).not.toContain("It is 32-bit");
         await student.ready();
         await site.prints("echo $(cat kept.txt) $(docker run -q --rm debian:13-slim uname -m)", "mine x86_64");
     });
