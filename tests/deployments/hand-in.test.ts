@@ -72,6 +72,8 @@ async function solveAndHandIn(visit: Visit): Promise<void> {
     await page.keyboard.type(kiosk!.solve.slice(0, 2).join("\n"));
     for (const key of ["Control+x", "y", "Enter"]) await page.keyboard.press(key);
     await student.commandEnd();
+    // Bash turns bracketed paste on with its prompt. Before that, each pasted line would be a command of its own.
+    await shows(/#$/);
     await page.locator(".xterm-helper-textarea:visible").evaluate(
         (area, text) => {
             const clipboardData = new DataTransfer();
