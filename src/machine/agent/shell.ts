@@ -6,10 +6,11 @@ import { Signal, Store, type Readable } from "../../shared/state/store";
 import type { Agent, Pty } from "./agent";
 import { agentGone } from "./failures";
 import { ShellMarks, type ShellMark } from "./osc";
+import { PromptKeys } from "./prompt-keys";
 
 export type ShellEvent =
     | { kind: "prompt" }
-    | { kind: "commandStarted"; command: string }
+    | { kind: "commandStarted"; command: string; /** it may lack lines that run with it */ partial?: true }
     | { kind: "commandEnded"; command: string; /** exit status */ code: number };
 
 /** "starting" also covers the time between the end of a command and the next prompt. */
@@ -79,6 +80,7 @@ export class Shell {
     #pty: Pty;
     #nonce: string;
     #marks = new ShellMarks();
+    #keys = new PromptKeys();
     #state = new Store<ShellState>({ kind: "starting" });
     /** True from mark C until E names the command. */
     #started = false;
@@ -123,6 +125,7 @@ export class Shell {
     }
 
     write(data: string | Uint8Array): Promise<void> {
+        if (this.#state.state.kind !== "running") this.#keys.typed(typeof data === "string" ? data : decodeText(data));
         return this.#pty.write(data);
     }
 
@@ -220,6 +223,7 @@ export class Shell {
             case "promptEnd":
                 if (state.kind === "running") return; // printed by a program: the shell sends D first
                 this.#started = false;
+                this.#keys.prompted();
                 this.#state.set({ kind: "prompt" });
                 return this.events.emit({ kind: "prompt" });
             case "commandStart":
@@ -228,12 +232,20 @@ export class Shell {
                 this.#captured = [];
                 this.#capturedBytes = 0;
                 return;
-            case "commandLine":
+            case "commandLine": {
                 // Only the shell knows the nonce; output of a program that looks like this is not a command.
                 if (mark.nonce !== this.#nonce || state.kind === "running") return;
                 this.#started = false;
-                this.#state.set({ kind: "running", command: mark.command });
-                return this.events.emit({ kind: "commandStarted", command: mark.command });
+                const whole = this.#keys.wholeCommand(mark.command);
+                const command = whole ?? mark.command;
+                this.#keys.clear();
+                this.#state.set({ kind: "running", command });
+                return this.events.emit({
+                    kind: "commandStarted",
+                    command,
+                    ...(whole === undefined && { partial: true }),
+                });
+            }
             case "commandEnd":
                 if (mark.nonce === this.#nonce) this.#endsAreSigned = true;
                 else if (this.#endsAreSigned) return;

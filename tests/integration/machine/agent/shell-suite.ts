@@ -79,6 +79,19 @@ export function describeShell(agentOf: () => Agent, folderOf: () => string, open
             expect(seen.text).not.toContain("\x1b]633");
         });
 
+        test("reports all pasted lines, which bash runs as one command line", async () => {
+            const { shell, events, reaches } = await start();
+            await reaches("prompt");
+            await shell.write("\x1b[200~true\r(exit 3)\x1b[201~");
+            await shell.write("\r");
+            await expect
+                .poll(() => events.filter(event => event.kind !== "prompt"), { timeout: 30_000 })
+                .toEqual([
+                    { kind: "commandStarted", command: "true\n(exit 3)" },
+                    { kind: "commandEnded", command: "true\n(exit 3)", code: 3 },
+                ]);
+        });
+
         test("Ctrl-C ends a command with 130", async () => {
             const { shell, events, reaches } = await start();
             await reaches("prompt");

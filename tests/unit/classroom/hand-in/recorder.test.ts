@@ -44,9 +44,6 @@ const dockerWith = (...containers: string[]): DockerLists => ({
     networks: { list: async () => [] },
 });
 
-/** Among keys: the shell prints its prompt here. */
-const REDRAWN = "<prompt>";
-
 /** A page with the challenge open and one terminal. */
 async function page(checkpoint?: Checkpoint, storage = createMemoryStorage(), seed = 1) {
     const saved = new SavedRecordings(storage.workspace);
@@ -73,13 +70,10 @@ async function page(checkpoint?: Checkpoint, storage = createMemoryStorage(), se
         write: async (_: string | Uint8Array) => {},
     };
     const shell = recorder.shell(plain, { terminal: 1, columns: 80, rows: 24 }, dockerWith());
-    const run = async (command: string, { keys = `${command}\r`, input = "" } = {}) => {
-        for (const part of keys.split(REDRAWN)) {
-            if (keys.includes(REDRAWN)) events.emit({ kind: "prompt" });
-            await shell.write(part);
-        }
+    const run = async (command: string, { input = "", partial = undefined as true | undefined } = {}) => {
+        await shell.write(`${command}\r`);
         state.set({ kind: "running", command });
-        events.emit({ kind: "commandStarted", command });
+        events.emit({ kind: "commandStarted", command, ...(partial && { partial }) });
         for (const key of input) await shell.write(key);
         state.set({ kind: "prompt" });
         events.emit({ kind: "commandEnded", command, code: 0 });
@@ -133,29 +127,15 @@ describe("the recorder", () => {
         expect(await told()).toEqual([["write a", "rename a", "sh", "ls\r", "top", "\x03", "tidy", "tidy"]]);
     });
 
-    test("has all lines of a paste, and knows when it cannot", async () => {
+    test("is incomplete once a command may lack pasted lines", async () => {
         const { engine, run, told, recordings } = await page();
-        await run("one", { keys: "\x1b[200~one\rtwo\x1b[201~\r" });
+        await run("one\ntwo");
         await engine.check("tidy");
         expect(await told()).toEqual([["one\ntwo", "tidy"]]);
         expect((await recordings())[0]!.incomplete).toBeUndefined();
-        await run("one", { keys: "\x1b[200~one\rtwo\x1b[201~\x7f\r" });
+        await run("one", { partial: true });
         await engine.check("greet");
         expect(await recordings()).toMatchObject([{ incomplete: true }]);
-    });
-
-    test.each([
-        ["after Enter", `\x1b[200~one\rtwo\x1b[201~\r${REDRAWN}`, "one\ntwo"],
-        ["before Enter", `\x1b[200~one\rtwo\x1b[201~${REDRAWN}\r`, "one\ntwo"],
-        ["before keys typed ahead", `\x1b[200~one\rtwo\x1b[201~\r${REDRAWN}ls`, "one\ntwo"],
-        ["after a cancelled paste", `\x1b[200~rm a\rrm b\x1b[201~\x03${REDRAWN}one\r`, "one"],
-        ["after a syntax error", `)\r${REDRAWN}\x1b[200~one\rtwo\x1b[201~\r${REDRAWN}`, "one\ntwo"],
-    ])("has the lines that ran when the prompt is printed %s", async (_when, keys, text) => {
-        const { engine, run, told, recordings } = await page();
-        await run("one", { keys });
-        await engine.check("tidy");
-        expect(await told()).toEqual([[text, "tidy"]]);
-        expect((await recordings())[0]!.incomplete).toBeUndefined();
     });
 
     test("a reload rewinds to the checkpoint, and brings in the files that were saved since", async () => {

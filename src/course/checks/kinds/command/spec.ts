@@ -8,7 +8,7 @@ export const schema = v.pipe(
             v.pipe(
                 v.union([text(""), v.pipe(v.array(text("")), v.minLength(1, "needs at least one command"))]),
                 v.description(
-                    "The command, such as `docker ps -a`, or a list of commands of which any will do. `*` in a word is any text, and `...` any further words. Spelling makes no difference: flag forms and order, further flags, `sudo`, chains, pipes, redirections, variables, ids for names.",
+                    "The command, such as `docker ps -a`, or a list of commands of which any will do. `*` in a word is any text, and `...` any further words. Spelling makes no difference: flag forms and order, further flags, `sudo`, chains, pipes, redirections, variables, ids for names. Of several pasted lines that were then edited at the prompt, only the first counts.",
                 ),
             ),
         ),

@@ -28,6 +28,7 @@ describe("command", () => {
         ["docker compose up -d", "docker-compose up --detach"],
         ["docker rm -f web", "docker ps; docker rm web -f # away with it"],
         ["docker images", "docker image ls"],
+        ["docker ps -a", "# pasted\ndocker pull busybox\ndocker ps -a\ndocker images"],
     ])("%s is %s", async (wanted, typed) => expect(await ran(wanted, typed)).toMatchObject({ status: "pass" }));
 
     test.each([
