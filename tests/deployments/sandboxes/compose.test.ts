@@ -1,5 +1,5 @@
 /** The Compose file and the server's image, on a real engine. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { findMirrors } from "../../../src/image/builder/pins/mirrors";
@@ -27,9 +27,12 @@ describe.runIf(canRunNatively())("the server's image", () => {
         expect(await sh("id -un; drydock --version")).toBe(`drydock\n${projectVersion()}\n`);
         const wanted = /(\.npmrc|pip\.conf|^\/etc\/apt\/|\/drydock\/node_modules\/(vite|tsx)\/)$/;
         const filter = `fs.readFileSync(0, "utf8").split("\\n").filter(path => /${wanted.source}/.test(path)).join()`;
+        // the project's own, for the guest's Python image
+        const pipConf = "vm-images/hub/python/pip/pip.conf";
         expect(await sh(`tar -cvf /dev/null /etc /opt /usr | node -p '${filter}'`)).toBe(
-            "/opt/drydock/node_modules/tsx/\n",
+            `/opt/drydock/node_modules/tsx/,/opt/drydock/${pipConf}\n`,
         );
+        expect(await sh(`cat /opt/drydock/${pipConf}`)).toBe(readFileSync(join(root, pipConf), "utf8"));
         const settings = await sh("env; tar -c /etc");
         expect(settings).toContain("BEGIN CERTIFICATE");
         for (const mirror of await findMirrors({ log: "/dev/null" })) expect(settings.includes(mirror)).toBe(false);
