@@ -23,8 +23,11 @@ async function withServerImage() {
 describe.runIf(canRunNatively())("the server's image", () => {
     test("it runs without root, and has no development tools and none of this computer's settings", async () => {
         const { docker, ref } = await withServerImage();
-        const sh = (script: string) => docker("run", "--rm", "--network=none", "--entrypoint=sh", ref, "-ec", script);
-        expect(await sh("id -un; drydock --version")).toBe(`drydock\n${projectVersion()}\n`);
+        const run = (script: string, ...options: string[]) =>
+            docker("run", "--rm", "--network=none", "--entrypoint=sh", ...options, ref, "-ec", script);
+        // only root can search every folder
+        const sh = (script: string) => run(script, "--user=0");
+        expect(await run("id -un; drydock --version")).toBe(`drydock\n${projectVersion()}\n`);
         const wanted = /(\.npmrc|pip\.conf|^\/etc\/apt\/|\/drydock\/node_modules\/(vite|tsx)\/)$/;
         const filter = `fs.readFileSync(0, "utf8").split("\\n").filter(path => /${wanted.source}/.test(path)).join()`;
         // the project's own, for the guest's Python image
