@@ -31,7 +31,9 @@ beforeAll(async () => {
 afterAll(() => rmSync(top, { recursive: true }));
 
 test("it has no other lesson, no other lesson's checkpoint, and no + in a name", () => {
-    expect(paths.filter(path => /^lessons\/.+\//.test(path))).toEqual(LESSONS.map(id => `lessons/${id}.json`));
+    // a lesson's diagrams and translations are in a folder beside its file
+    const ofLessons = paths.flatMap(path => /^lessons\/[^/]+\/[^/]+/.exec(path) ?? []);
+    expect(new Set(ofLessons)).toEqual(new Set(LESSONS.flatMap(id => [`lessons/${id}.json`, `lessons/${id}`])));
     expect(paths.filter(path => /\+|^laptop\.html|^vm\/prepared\//.test(path))).toEqual([]);
 });
 
