@@ -130,6 +130,7 @@ export class Workbench {
             settings,
             notices: this.notices,
             cluster: () => this.lesson.lesson.cluster,
+            saveFiles: () => (this.editor.open.some(({ dirty }) => dirty) ? this.editor.saveAll() : undefined),
             onLink: address => this.#follow(address),
             onCopy: text => void this.#copy(text),
             makeScreen: options.makeScreen,

@@ -64,6 +64,8 @@ export interface TerminalParts {
     notices: Notices;
     /** Of the lesson that is open. */
     cluster(): LessonCluster | undefined;
+    /** Resolves when the editor's texts are in the machine. undefined: they are already. */
+    saveFiles(): Promise<void> | undefined;
     /** A link in a terminal was followed. */
     onLink(address: string): void;
     /** Text was copied in a terminal. */
@@ -454,11 +456,16 @@ export class TerminalTab {
         this.#outbox.send(data);
     }
 
-    /** A typed command waits as one from "Run" does: it would fail without the engine, and could see the warm-up's build. */
+    /**
+     * A typed command waits as one from "Run" does: it would fail without the engine, and could see the warm-up's build
+     * or the earlier text of a file.
+     */
     #holdCommand(): void {
         const { sandbox } = this.parts;
-        if (!isEngineStarting(sandbox.state) && sandbox.warmUp.state !== "running") return;
+        const saving = this.parts.saveFiles();
+        if (!saving && !isEngineStarting(sandbox.state) && sandbox.warmUp.state !== "running") return;
         this.#outbox.pauseUntil(async signal => {
+            await saving;
             await reached(sandbox, state => !isEngineStarting(state), signal);
             await giveWay(sandbox, signal);
         });

@@ -42,7 +42,15 @@ async function load(pieces: string[], memory?: TerminalMemory): Promise<Page> {
     const sandbox = new FakeSandbox();
     sandbox.openShell = async () => shellOf();
     sandbox.resumeShell = async (_, from) => shellOf(from);
-    const parts = { sandbox, settings, notices, cluster: vi.fn(), onLink: vi.fn(), onCopy: vi.fn() };
+    const parts = {
+        sandbox,
+        settings,
+        notices,
+        cluster: vi.fn(),
+        saveFiles: vi.fn(),
+        onLink: vi.fn(),
+        onCopy: vi.fn(),
+    };
     const tab = new TerminalTab(1, { ...parts, makeScreen: async options => new Screen(options) }, memory);
     onTestFinished(() => tab.close());
     void tab.start();

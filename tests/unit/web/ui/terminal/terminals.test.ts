@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from "@testing-library/svelte";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ShellState } from "../../../../../src/machine/agent/shell";
 import { clusterPlaygrounds } from "../../../../../src/course/format/playground/playground";
 import { deferred } from "../../../../../src/shared/async/deferred";
@@ -91,6 +91,23 @@ describe("terminals", () => {
         expect(typed).toEqual([]);
         stopped.resolve();
         await waitFor(() => expect(typed).toEqual(["docker system df\r"]));
+    });
+
+    test("a typed command waits until the editor's text is in the machine", async () => {
+        const { workbench, workspace, sandbox, type } = await typing();
+        const { editor } = workbench;
+        const { typed } = sandbox.shells[0]!;
+        await workspace.write("app.py", "old");
+        await editor.show("app.py");
+        const arrived = deferred<void>();
+        const write = vi.spyOn(workspace, "write").mockReturnValue(arrived.promise);
+        editor.edited(editor.active!, "new");
+        for (const keys of ["cat app.py", "\r"]) type(keys);
+        await new Promise(resolve => setTimeout(resolve));
+        expect(write).toHaveBeenCalledWith("app.py", "new");
+        expect(typed).toEqual(["cat app.py"]);
+        arrived.resolve();
+        await waitFor(() => expect(typed).toEqual(["cat app.py", "\r"]));
     });
 
     test("Run does not wait for an engine that has exited", async () => {
