@@ -1,4 +1,6 @@
 const PASTED = /\x1b\[200~(.*?)\x1b\[201~/gs;
+/** Ctrl+E and Ctrl+U before any text change nothing. The replay of a hand-in sends them before each command. */
+const CLEARS_LINE = /^[\x05\x15]+/;
 const ENDS_LINE = /[\r\x03]$/;
 const EDITING_KEY = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
@@ -31,7 +33,7 @@ export class PromptKeys {
         if (lines(pasted) <= lines(reported)) return reported;
         // keys after Enter are typed ahead, for the next command
         const enter = keys.indexOf("\r", keys.lastIndexOf("\x1b[201~"));
-        const typed = keys.slice(0, enter).replace(PASTED, "$1");
+        const typed = keys.slice(0, enter).replace(CLEARS_LINE, "").replace(PASTED, "$1");
         if (enter >= 0 && !EDITING_KEY.test(typed)) return typed.replace(/\r\n?/g, "\n").trim();
         // one command whose lines end in backslashes
         return lines(pasted.replace(/\\\r?\n?/g, "")) <= lines(reported) ? reported : undefined;

@@ -82,7 +82,8 @@ export function describeShell(agentOf: () => Agent, folderOf: () => string, open
         test("reports all pasted lines, which bash runs as one command line", async () => {
             const { shell, events, reaches } = await start();
             await reaches("prompt");
-            await shell.write("\x1b[200~true\r(exit 3)\x1b[201~");
+            // as the replay of a hand-in pastes them, after clearing the line
+            await shell.write("\x05\x15\x1b[200~true\r(exit 3)\x1b[201~");
             await shell.write("\r");
             await expect
                 .poll(() => events.filter(event => event.kind !== "prompt"), { timeout: 30_000 })
